@@ -33,9 +33,20 @@ public static class SystemAnalyzer
     /// <param name="rules">The user's severities. State whose rule is turned off does not block a second instance.</param>
     public static SystemModel RefineCodeFindings(SystemModel system, ImmutableArray<RuleSetting> rules)
     {
+        system = CodePremises.RemoveDenied(system);
         var isStateIgnored = IsTurnedOff(RuleIds.CriticalState) || IsTurnedOff(RuleIds.StateBlocksScaleOut);
         var projects = isStateIgnored ? [.. system.Projects.Select(project => project with { State = [] })] : system.Projects;
-        return CodeWitnesses.RemoveUnusedCode(DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff));
+        system = CodeWitnesses.RemoveUnusedCode(
+            DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff)
+        );
+        return system with { CodeFindings = system.CodeFindings.RemoveAll(IsIgnoredState) };
+
+        bool IsIgnoredState(CodeFinding finding) =>
+            CodePremises.IsAboutState(finding)
+            && (
+                IsTurnedOff(finding.RuleId)
+                || (isStateIgnored && finding is { RuleId: RuleIds.CriticalState, Properties.HoldsConnections: false })
+            );
 
         bool IsTurnedOff(string ruleId) => SeverityPolicy.FindSetting(ruleId, rules) is { Level: FindingLevel.None };
     }
@@ -51,11 +62,19 @@ public static class SystemAnalyzer
                 )
             )
             .ToArray();
-        var ranked = FailureModeRanking.Apply(new() { System = system, Findings = SystemFindings.FindInSystem(system, targets) });
+        var answers = new PremiseAnswers(system.PremiseSettings);
+        var ranked = FailureModeRanking.Apply(
+            new() { System = system, Findings = SystemFindings.FindInSystem(system, targets, answers) }
+        );
         var findings = ranked.Findings;
         TargetAssessment[] targetAssessments = [.. targets.Select(t => AttachAdvice(t, system, findings, options, cancellation))];
+        var premises = ranked.AnalyzedFindings.SelectMany(finding => PremiseFinder.List(ranked, finding));
         return ranked with
         {
+            System = system with
+            {
+                Remarks = system.Remarks.AddRange(system.Repositories.IsEmpty ? answers.DescribeUnused(premises) : []),
+            },
             Targets = [.. targetAssessments],
             Findings = [.. findings.Select(f => Messages.Complete(AttachAdvice(f, targetAssessments)))],
         };

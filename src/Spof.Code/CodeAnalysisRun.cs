@@ -108,7 +108,7 @@ internal sealed class CodeAnalysisRun
         };
     }
 
-    private ImmutableArray<Assumption> CreateAssumptions()
+    private ImmutableArray<Premise> CreateAssumptions()
     {
         var suppressedRuleIds = _projects.Values.SelectMany(r => r.SuppressedRuleIds);
         return CompilerSuppressions.CreateSuppressionAssumption(suppressedRuleIds) is { } assumption ? [assumption] : [];

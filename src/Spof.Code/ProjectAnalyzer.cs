@@ -227,7 +227,7 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
 
     /// <summary>Makes a finding a note that no deployment can raise.</summary>
     private static RuleFinding MarkAsUnused(RuleFinding finding) =>
-        finding with
+        finding.WithProperty(FindingKeys.IsInUnusedClass, "true") with
         {
             Caveat = "no code uses its class",
             MultiReplicaImpact = null,

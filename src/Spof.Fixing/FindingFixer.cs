@@ -1,3 +1,4 @@
+using Spof.Analysis.Premises;
 using Spof.Fixing.Code;
 using Spof.Reporting;
 
@@ -212,6 +213,14 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         if (!options.AllowsUnsafe && fix.Steps.FirstOrDefault(step => step.UnsafeReason is not null) is { } edit)
         {
             return new($"{edit.UnsafeReason} To {edit.Summary} anyway, add --unsafe.", FindFirstChangedLine(edit));
+        }
+
+        if (!options.AllowsUnsafe && PremisePolicy.FindRiskOfFix(finding) is { } premise)
+        {
+            return new(
+                $"The edit assumes that {premise.Statement}. Confirm that in spof.yml (see 'spof explain'), or add --unsafe.",
+                premise.At
+            );
         }
 
         return options.IsForPatch && GitPatch.FindSecret(fix.Changes) is { } secret

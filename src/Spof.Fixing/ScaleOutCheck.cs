@@ -1,4 +1,5 @@
 using Spof.Analysis.Findings;
+using Spof.Analysis.Premises;
 using Spof.Reporting;
 using Spof.Shared;
 
@@ -15,14 +16,18 @@ internal sealed class ScaleOutCheck(SystemModel system)
 {
     private readonly CriticalStateFinder _state = new(system.Projects);
 
-    /// <summary>Returns the state, keys and timers in the process. The severity of their findings does not matter.</summary>
+    /// <summary>Returns the state, keys and timers in the process. A note counts, but accepted or unused code does not.</summary>
     public IEnumerable<ScaleOutObstacle> FindObstacles(Component component)
     {
         var projects = _state.GetProjects(component);
         var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker));
         var stateFindings =
             from finding in system.CodeFindings
-            where IsStateRule(finding.RuleId) && !IsMereCache(finding) && projects.Any(project => project.Id == finding.ProjectId)
+            where
+                CodePremises.IsAboutState(finding)
+                && !IsMereCache(finding)
+                && projects.Any(project => project.Id == finding.ProjectId)
+            where finding is { Stated: null, Properties.IsInUnusedClass: false }
             select new ScaleOutObstacle(new(finding.Message, finding.Evidence.FirstOrDefault()?.At), finding.RuleId);
         var timers =
             from project in projects
@@ -77,10 +82,6 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 line.Contains(" #", StringComparison.Ordinal) || line.Contains(" //", StringComparison.Ordinal)
             );
     }
-
-    private static bool IsStateRule(string ruleId) =>
-        ruleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
-        || RuleIds.IsStateRule(ruleId);
 
     /// <summary>Returns true for an in-memory cache that holds no sessions. Each instance fills its own.</summary>
     private static bool IsMereCache(CodeFinding finding) =>

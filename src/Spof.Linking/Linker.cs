@@ -135,7 +135,7 @@ public static class Linker
                     code.DeferredFindings.Where(deferred => !excludedProjectIds.Contains(deferred.Finding.ProjectId))
                 ),
             ],
-            IdsWithDeclaredFallback = overlay.GetIdsWithFallback(),
+            PremiseSettings = options.Settings.Premises,
         };
         return (system, targets);
     }

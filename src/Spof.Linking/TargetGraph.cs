@@ -34,7 +34,10 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     public List<WorkloadDeclaration> DaprApps { get; } = [.. declaration.Workloads.Where(w => w.Dapr is not null)];
 
     /// <inheritdoc cref="DeploymentTarget.Programs"/>
-    public List<CodeProject> Programs { get; } = [];
+    public List<(string ComponentId, CodeProject Program)> Programs { get; } = [];
+
+    /// <summary>The clients whose dependencies <c>spof.yml</c> changes or removes.</summary>
+    public CorrectedClients CorrectedClients { get; } = new();
 
     public IReadOnlyCollection<Component> Components => _components.Values;
 
@@ -304,7 +307,7 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
             ],
             Domains = [.. _domains.Values.OrderBy(d => d.Id, StringComparer.Ordinal)],
             EntryPoints = entryPoints,
-            Programs = [.. Programs],
+            Programs = [.. Programs.Select(pair => pair.Program)],
             Unlinked =
             [
                 .. _unlinked

@@ -377,6 +377,7 @@ internal sealed class TargetLinker(
         overlay.ApplyNodes(graph, role);
         CountUnboundCalls(graph);
         overlay.ApplyLinks(graph);
+        graph.CorrectedClients.UpdatePrograms(graph);
         AddUnresolvedCalls(graph);
         new MissingJoinReporter(graph, matcher).Report(undeployedProjects);
         var ownEndpoints = new ProxyOwnEndpoints(graph, _projectsById);

@@ -43,7 +43,7 @@ public sealed class SuppressionTests
         {
             var model = await shop.ReadAsync();
             Assert.Null(GetSeverity(model));
-            Assert.Contains("SPOF3001 (1)", Assert.Single(model.Assumptions).Text, StringComparison.Ordinal);
+            Assert.Contains("SPOF3001 (1)", Assert.Single(model.Assumptions).Statement, StringComparison.Ordinal);
         }
     }
 

@@ -58,7 +58,7 @@ public sealed class SchedulingTests
         var component = Create(AntiAffinity, zones: 0, 5, 5);
 
         Assert.Equal(5, component.Instances.Min);
-        Assert.NotNull(component.Defects?.Single().Uncertainty);
+        Assert.NotNull(component.Defects?.Single().Premise);
     }
 
     [Theory]

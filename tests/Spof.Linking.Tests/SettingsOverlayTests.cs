@@ -316,7 +316,7 @@ public sealed class SettingsOverlayTests
         var edge = Assert.Single(system.Targets[0].Dependencies, d => d.Targets.Contains("host:api.stripe.com"));
         Assert.Equal(strength, edge.Strength);
         Assert.Contains(edge.Evidence, e => e.At == At);
-        Assert.Equal(fallback != FallbackKind.None, system.IdsWithDeclaredFallback.Contains("host:api.stripe.com"));
+        Assert.Equal(fallback != FallbackKind.None, !system.Targets[0].Programs.Single().DeniedDependencies.IsEmpty);
     }
 
     [Fact]
@@ -381,7 +381,7 @@ public sealed class SettingsOverlayTests
                         new NodeSetting
                         {
                             NodePattern = match,
-                            Fallback = FallbackKind.None,
+                            Sla = 99.9,
                             At = At,
                         },
                     ],

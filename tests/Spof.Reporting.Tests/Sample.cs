@@ -71,7 +71,7 @@ internal static class Sample
                     new InputFile("src/Orders/Orders.csproj", "C# project"),
                 ],
                 Gaps = [new Gap(new SourcePosition("deploy/broken.yaml", 3), "The document is broken", GapKind.Error)],
-                Assumptions = [new Assumption("third-party-is-one", "An outside host counts as one.")],
+                Assumptions = [new(PremiseKind.Redundancy, "An outside host counts as one.", PremiseBasis.Unknown)],
                 Targets =
                 [
                     new DeploymentTarget

@@ -11,7 +11,7 @@ from .trials import Change
 TITLE = "Correcting"
 
 # Limits the share of large systems, and the number of processes.
-MAX_FINDINGS = 6
+MAX_SUBJECTS = 3
 
 PREMISE_LINE = re.compile(r"  (read|confirmed|guessed|unknown) +(.+?)(?:  \S+)?")
 ENTRY_LINE = re.compile(r"    (confirm|deny) +(.+)")
@@ -19,9 +19,9 @@ ENTRY_LINE = re.compile(r"    (confirm|deny) +(.+)")
 
 @dataclasses.dataclass(frozen=True)
 class Correction:
-    """An answer to a premise of a finding."""
+    """An answer to a premise of a finding or of a row."""
 
-    finding: dict
+    subject: dict
     statement: str
     is_denial: bool
 
@@ -29,13 +29,18 @@ class Correction:
 def find_changes(copy, claims):
     if find_files(copy.root, "spof.y*ml"):
         return
-    findings = [item for item in claims.document["findings"] if item["targetRole"] == "analyzed" and "class" in item]
+    findings = [item for item in claims.document["findings"] if item["targetRole"] == "analyzed"]
+    groups = [
+        [item for item in findings if "class" in item],
+        [item for item in findings if "class" not in item],
+        [row for row in claims.document["failureModes"]["rows"] if "failure" not in row],
+    ]
     changes = {}
-    for finding in findings[:MAX_FINDINGS]:
-        for statement, _, entries in _read_premises(copy, finding):
+    for subject in (item for group in groups for item in group[:MAX_SUBJECTS]):
+        for statement, _, entries in _read_premises(copy, subject):
             for answer, line in entries:
                 kind = f"{answer} {line.partition(':')[0]}"
-                correction = Correction(finding, statement, is_denial=answer == "deny")
+                correction = Correction(subject, statement, is_denial=answer == "deny")
                 changes.setdefault(line, Change(kind, line, functools.partial(_write_settings, line), subject=correction))
     yield from changes.values()
 
@@ -51,12 +56,13 @@ def check(change, _original, copy):
     condition = re.compile(rf'(\bif |Assuming that |"){re.escape(correction.statement)}')
     violations = [Violation(f"a condition in the {name}", correction.statement) for name, text in outputs.items() if condition.search(text)]
     violations += [Violation("rejected", gap["reason"]) for gap in claims.document["gaps"] if gap["at"]["path"] == "spof.yml"]
+    violations += [Violation("rejected", remark["text"]) for remark in claims.document.get("remarks", []) if "overrides" not in remark["text"]]
 
     bases = [
         basis
-        for finding in claims.document["findings"]
-        if _is_same(finding, correction.finding)
-        for statement, basis, _ in _read_premises(copy, finding)
+        for subject in [*claims.document["findings"], *claims.document["failureModes"]["rows"]]
+        if _is_same(subject, correction.subject)
+        for statement, basis, _ in _read_premises(copy, subject)
         if statement == correction.statement
     ]
     if correction.is_denial and bases:
@@ -67,18 +73,18 @@ def check(change, _original, copy):
 
 
 def _is_same(one, other):
-    return all(one.get(member) == other.get(member) for member in ("ruleId", "nodeId", "class", "targetId", "targetRole"))
+    return all(one.get(member) == other.get(member) for member in ("name", "ruleId", "nodeId", "class", "targetId", "targetRole"))
 
 
 def _read_messages(sarif):
     return " ".join(result["message"]["text"] for result in json.loads(sarif)["runs"][0]["results"])
 
 
-def _read_premises(copy, finding):
+def _read_premises(copy, subject):
     """Returns the statement, the basis and the entries of each premise."""
-    text = copy.run("explain", finding["fingerprint"], "--from", copy.result, "--color", "never")
+    text = copy.run("explain", subject.get("fingerprint") or subject["name"], "--from", copy.result, "--color", "never")
     premises = []
-    for line in text.partition("\nPremises\n")[2].partition("\n\n")[0].splitlines():
+    for line in "\n".join(re.findall(r"(?s)\n(?:Further p|P)remises\n(.*?)\n\n", text)).splitlines():
         if entry := ENTRY_LINE.fullmatch(line):
             premises[-1][2].append(entry.groups())
         elif premise := PREMISE_LINE.fullmatch(line):

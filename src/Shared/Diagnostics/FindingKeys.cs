@@ -21,6 +21,7 @@ internal static class FindingKeys
     public const string IsThirdPartyAddress = "thirdPartyAddress";
     public const string IsRegisteredByLibrary = "isRegisteredByLibrary";
     public const string HoldsConnections = "isLive";
+    public const string IsInUnusedClass = "isInUnusedClass";
     public const string UsesDefaultKeys = "defaultKeys";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";

@@ -171,7 +171,7 @@ public sealed class BaselineComparison
                 : f with
                 {
                     IsInBaseline = false,
-                    Level = SeverityPolicy.GetLevelOfChange(f),
+                    Level = PremisePolicy.GetLevelOfChange(f),
                 }
         );
         return _current with

@@ -65,7 +65,7 @@ internal sealed class LostProtectionFindings(
         if (
             diff.System.CodeFindings.FirstOrDefault(code => (code.RuleId, code.NodeId) == (finding.RuleId, finding.NodeId))
                 is not { } cause
-            || _witnesses.Find(cause)?.Verdict == WitnessVerdict.Unreached
+            || _witnesses.Find(cause)?.Usage == CodeUsage.Unreached
         )
         {
             return null;

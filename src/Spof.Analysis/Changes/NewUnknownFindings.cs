@@ -111,13 +111,14 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
     private IEnumerable<ChangeFinding> FindNewPossibleThirdParties()
     {
         var added = diff.Components.Where(c =>
-            c.Facts is { Kind: ComponentKind.ThirdParty, Usage: ComponentUsage.Unknown } && diff.FindBaselineComponent(c) is null
+            c.Facts is { Kind: ComponentKind.ThirdParty, Usage: not ComponentUsage.Required }
+            && diff.FindBaselineComponent(c) is null
         );
         List<BaselineComponent> removed = [.. diff.Baseline.Components.Where(c => !diff.FindCurrentComponents(c).Any())];
         return from component in RemoveRenamed(added, removed, c => c.Facts, c => c.Kind)
             from call in component
                 .Target.GetIncomingDependencies(component.Facts.Id)
-                .Where(d => d.Strength != DependencyStrength.Soft)
+                .Where(d => MayBeRequired(d, component))
                 .Take(1)
             let reason = call.Unknowns is [var unknown, ..] ? $": {unknown.Reason}" : ""
             let problem = $"'{component.Target.Services.GetName(call.From)}' may now require '{component.Facts.Name}'{reason}."
@@ -129,6 +130,12 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
                 call.Evidence
             );
     }
+
+    private static bool MayBeRequired(Dependency call, ComponentState server) =>
+        server.Facts.Usage == ComponentUsage.Unknown
+            ? call is { Strength: not DependencyStrength.Soft, Callers: not ClientCallers.None }
+            : call is { Callers: ClientCallers.Unresolved, IsStrengthConfigured: false }
+                && server.Target.GetUsage(call.From) != ComponentUsage.Optional;
 
     /// <summary>
     /// Reports required objects, such as Secrets, that are no longer declared. References to undeclared objects are common, so

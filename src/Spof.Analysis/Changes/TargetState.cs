@@ -62,7 +62,7 @@ internal sealed class TargetState
         _assumedCallees = calls
             .Where(call => call.Dependency.Strength == DependencyStrength.Hard)
             .GroupBy(call => (call.From, call.To))
-            .Where(pair => pair.All(call => call.Dependency.IsAssumed))
+            .Where(pair => pair.All(call => call.Dependency.ServerBasis >= PremiseBasis.Guessed))
             .ToLookup(pair => pair.Key.From, pair => pair.Key.To);
         _incomingDependencies = calls.ToLookup(call => call.To, call => call.Dependency, StringComparer.Ordinal);
 

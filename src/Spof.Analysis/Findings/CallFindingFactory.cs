@@ -57,10 +57,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
         return new FindingDraft
         {
             RuleId = ruleId,
-            Severity = new(FindingEffect.ReducedAvailability)
-            {
-                Uncertainty = isProven ? null : "the scanned files do not prove it",
-            },
+            Severity = new(FindingEffect.ReducedAvailability),
             Message = message,
             NodeId = node.Id,
             NodeName = GetServiceName(component),

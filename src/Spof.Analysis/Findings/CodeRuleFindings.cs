@@ -13,12 +13,13 @@ public static class CodeRuleFindings
     private const string RepeatedStateReason = "another finding reports that this program keeps state in memory";
     private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
 
-    internal static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings)
+    internal static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings, PremiseAnswers answers)
     {
         var findings = systemFindings.ToArray();
         var byThirdParty = IndexThirdPartyFindings(system, findings);
         var byLine = IndexFindingsByCodeLine(findings);
         var witnesses = new CodeWitnesses(system);
+        var premises = new CodePremises(system);
         var unmerged = new List<CodeFinding>();
         var mergedStates = new HashSet<(string RuleId, string ProjectId)>();
         foreach (var code in system.CodeFindings)
@@ -29,6 +30,7 @@ public static class CodeRuleFindings
                 findings[i] = findings[i] with
                 {
                     Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
+                    Premises = [.. findings[i].Premises.Union(premises.FindAll(code, witness: null).Select(answers.Confirm))],
                     Properties =
                         code.RuleId == RuleIds.UnprotectedClient
                             ? findings[i].Properties.SetItem(Finding.NoRetriesProperty, "true")
@@ -57,7 +59,7 @@ public static class CodeRuleFindings
                 : code
         );
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, system, witnesses));
+        return findings.Concat(CreateStandaloneFindings(unmerged, system, witnesses, answers));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
             code.Properties.IsThirdPartyAddress
@@ -90,8 +92,15 @@ public static class CodeRuleFindings
             where code.Stated is null && UnprotectedClientFindings.FindMergeTargets(code) is not null
             let target = thirdParties.Find(finding => finding.Chain.Any(evidence => evidence.At == code.Evidence[0].At))
             where target is not null
-            select CreateFinding(code, new(target.Level, target.LevelReasons), ordinal: 1);
+            select CreateFinding(code, new(target.Level, target.LevelReasons), ordinal: 1) with
+            {
+                Premises = [.. target.Premises.Where(premise => premise.At == code.Evidence[0].At)],
+            };
     }
+
+    /// <summary>Returns the name of the client, host or type that a finding is about.</summary>
+    internal static string GetName(CodeFinding code) =>
+        code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
 
     /// <summary>Maps each line of code to the indexes of the findings that have it as evidence.</summary>
     private static ILookup<SourcePosition, int> IndexFindingsByCodeLine(Finding[] findings)
@@ -137,9 +146,11 @@ public static class CodeRuleFindings
     private static IEnumerable<Finding> CreateStandaloneFindings(
         List<CodeFinding> findings,
         SystemModel system,
-        CodeWitnesses witnesses
+        CodeWitnesses witnesses,
+        PremiseAnswers answers
     )
     {
+        var premises = new CodePremises(system);
         var mitigations = new CodeFindingMitigations(system, witnesses);
         var groups = findings
             .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
@@ -150,21 +161,15 @@ public static class CodeRuleFindings
             foreach (var same in group.GroupBy(f => (f.Message, f.Level, f.Stated)))
             {
                 var finding = CombineLocations(same);
-                var witness = same.Select(witnesses.Find).MinBy(candidate => candidate?.Verdict);
+                var witness = same.Select(witnesses.Find).MinBy(candidate => (candidate?.Usage, candidate?.Basis));
                 var created = CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number);
-                yield return AddCondition(AddWitness(created, witness), UnprotectedClientFindings.FindCondition(finding, system));
+                yield return PremisePolicy.Apply(
+                    AddWitness(created, witness),
+                    premises.FindAll(finding, witness).Select(answers.Confirm)
+                );
             }
         }
     }
-
-    private static Finding AddCondition(Finding finding, string? condition) =>
-        condition is null || finding.Level <= FindingLevel.Note
-            ? finding
-            : finding with
-            {
-                Condition = condition,
-                Basis = finding.Basis.And(PremiseBasis.Guessed),
-            };
 
     private static Finding AddWitness(Finding finding, CodeWitness? witness) =>
         witness is null
@@ -173,12 +178,12 @@ public static class CodeRuleFindings
             {
                 CallPath = witness.CallPath,
                 Unknowns = [.. ListUnknowns(witness)],
-                Properties = finding.Properties.SetItem("callGraph", witness.Verdict.ToString().ToLowerInvariant()),
+                Properties = finding.Properties.SetItem("callGraph", witness.Describe()),
             };
 
     private static IEnumerable<UnknownFact> ListUnknowns(CodeWitness witness)
     {
-        if (witness.Verdict == WitnessVerdict.Unconfirmed)
+        if (witness.Basis != PremiseBasis.Read)
         {
             yield return new("affected routes", witness.Reason);
         }
@@ -209,7 +214,6 @@ public static class CodeRuleFindings
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
         var basis = code.Evidence.GetBasis();
-        var nodeName = code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
         return new Finding
         {
             RuleId = code.RuleId,
@@ -217,7 +221,7 @@ public static class CodeRuleFindings
             LevelReasons = severity.Reasons,
             Message = code.Message,
             NodeId = code.NodeId,
-            NodeName = nodeName,
+            NodeName = GetName(code),
             Chain = code.Evidence,
             Basis = basis,
             Verdict = OutageCertainty.Certain,

@@ -1,15 +1,13 @@
+using Spof.Analysis.Ranking;
 using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Specifies what the call graphs show about a code finding.</summary>
-internal enum WitnessVerdict
+/// <summary>Specifies how the programs use the client or the code of a finding.</summary>
+internal enum CodeUsage
 {
     /// <summary>A route, consumer or job requires the client, or the program runs the code.</summary>
-    Confirmed,
-
-    /// <summary>The call graphs neither confirm nor refute the finding.</summary>
-    Unconfirmed,
+    Required,
 
     /// <summary>Only startup code, health checks or work that is repeated require the client.</summary>
     Limited,
@@ -21,8 +19,8 @@ internal enum WitnessVerdict
     Unreached,
 }
 
-/// <summary>The verdict on a code finding, with its reason as a clause.</summary>
-internal sealed record CodeWitness(WitnessVerdict Verdict, string Reason)
+/// <summary>What the call graphs show about a code finding, with the reason as a clause.</summary>
+internal sealed record CodeWitness(CodeUsage Usage, string Reason, PremiseBasis Basis = PremiseBasis.Read)
 {
     /// <summary>The path that confirms a finding about a failing call; otherwise null.</summary>
     public FailingCallPath? CallPath { get; init; }
@@ -33,7 +31,16 @@ internal sealed record CodeWitness(WitnessVerdict Verdict, string Reason)
     /// <summary>The missing packages of the programs. They may protect the client.</summary>
     public ImmutableArray<string> UnreadPackages { get; init; } = [];
 
-    public bool IsRefuted => Verdict > WitnessVerdict.Unconfirmed;
+    public bool IsRefuted => Usage != CodeUsage.Required;
+
+    /// <summary>Returns the value of the finding's <c>callGraph</c> property.</summary>
+    public string Describe() =>
+        this switch
+        {
+            { IsRefuted: true } => Usage.ToString().ToLowerInvariant(),
+            { Basis: PremiseBasis.Read } => "confirmed",
+            _ => "unconfirmed",
+        };
 }
 
 /// <summary>Confirms or refutes code findings with the call graphs of the programs that run in production.</summary>
@@ -100,7 +107,7 @@ internal sealed class CodeWitnesses
             };
 
         bool IsUnusedLibraryClient(CodeFinding finding) =>
-            finding.Properties.IsRegisteredByLibrary && witnesses.Find(finding)?.Verdict == WitnessVerdict.Unreached;
+            finding.Properties.IsRegisteredByLibrary && witnesses.Find(finding)?.Usage == CodeUsage.Unreached;
     }
 
     /// <summary>Returns false if no analyzed program references a project, so that nothing is known about its callers.</summary>
@@ -110,11 +117,31 @@ internal sealed class CodeWitnesses
     public CodeWitness? Find(CodeFinding finding) =>
         finding.RuleId switch
         {
-            RuleIds.UnprotectedClient or RuleIds.DatabaseWithoutRetry => FindFailingCall(finding),
+            _ when IsAboutRetries(finding) => FindFailingCall(finding),
             var id when SetupAndStateRuleIds.Contains(id) => FindExecution(finding),
             _ when IsAboutHttpClient(finding) => FindAnyCall(finding),
             _ => null,
         };
+
+    public static bool IsAboutRetries(CodeFinding finding) =>
+        finding.RuleId is RuleIds.UnprotectedClient or RuleIds.DatabaseWithoutRetry;
+
+    /// <summary>
+    /// Returns true if the user states that no program calls the client of a finding or, for missing retries, that none requires it.
+    /// </summary>
+    public bool IsDependencyDenied(CodeFinding finding)
+    {
+        if (!WeaknessIndex.IsAboutClient(finding.RuleId))
+        {
+            return false;
+        }
+
+        var usages = _programsByProjectId[finding.ProjectId].Select(program => FindUsage(finding, program)).ToList();
+        return usages.Exists(usage => usage.IsDenied)
+            && usages
+                .SelectMany(usage => usage.Uses)
+                .All(use => IsAboutRetries(finding) && use.Need.Level == DependencyStrength.Soft);
+    }
 
     private static bool IsAboutHttpClient(CodeFinding finding) =>
         finding.Properties.ClientName is not null && finding.Properties.DependencyKind is "http" or "grpc";
@@ -162,12 +189,16 @@ internal sealed class CodeWitnesses
             .ToList();
         if (results.Exists(result => result is [Reachability.Reached]))
         {
-            return new(WitnessVerdict.Confirmed, "the program runs this code");
+            return new(CodeUsage.Required, "the program runs this code");
         }
 
         return results.Count > 0 && results.TrueForAll(result => result is [Reachability.Unreached])
-            ? new(WitnessVerdict.Unreached, "no program runs this code with the analyzed settings")
-            : new(WitnessVerdict.Unconfirmed, "the call graph does not contain all of this code, but a library may call it");
+            ? new(CodeUsage.Unreached, "no program runs this code with the analyzed settings")
+            : new(
+                CodeUsage.Required,
+                "the call graph does not contain all of this code, but a library may call it",
+                PremiseBasis.Guessed
+            );
     }
 
     /// <summary>Decides a finding that matters even if the caller handles a failure, such as a missing timeout.</summary>
@@ -175,7 +206,7 @@ internal sealed class CodeWitnesses
     {
         var usages = _programsByProjectId[finding.ProjectId].Select(program => FindUsage(finding, program)).ToList();
         return usages.Exists(usage => usage.Uses.Count > 0)
-            ? new(WitnessVerdict.Confirmed, "the program calls it")
+            ? new(CodeUsage.Required, "the program calls it")
             : Decide(finding, usages);
     }
 
@@ -200,7 +231,7 @@ internal sealed class CodeWitnesses
 
     /// <summary>Returns true if a failure ends a request, or work that nothing repeats.</summary>
     private static bool IsWork(ClientUse use) =>
-        use.Entry is { IsRepeated: false, Kind: not (EntryKind.Startup or EntryKind.Health or EntryKind.Background) };
+        use.Entry is { IsRepeated: false, Kind: not (EntryKind.Startup or EntryKind.Health) };
 
     /// <summary>Returns the IDs of the dependencies that are the client of a finding.</summary>
     public static HashSet<string> FindClientIds(
@@ -240,7 +271,7 @@ internal sealed class CodeWitnesses
             where ids.Contains(need.Dependency)
             select new ClientUse(entry, need);
         var isKnown = ids.Overlaps(dependencies.Select(dependency => dependency.Id).Concat(program.SupersededDependencies));
-        return new(program, isKnown, [.. uses]);
+        return new(program, isKnown, ids.Overlaps(program.DeniedDependencies), [.. uses]);
     }
 
     /// <summary>A program and its library can each have a dependency for the same client.</summary>
@@ -257,7 +288,7 @@ internal sealed class CodeWitnesses
         {
             var count = failing.DistinctBy(use => (use.Entry.Name, use.Entry.At?.At)).Count();
             var path = new FailingCallPath(entry.Name, count, need.Chain);
-            return new(WitnessVerdict.Confirmed, path.Describe()) { CallPath = path };
+            return new(CodeUsage.Required, path.Describe()) { CallPath = path };
         }
 
         var doubts = usages
@@ -265,17 +296,35 @@ internal sealed class CodeWitnesses
             .DefaultIfEmpty("no analyzed program contains this code");
         if (doubts.OfType<string>().FirstOrDefault() is { } doubt)
         {
-            return new(WitnessVerdict.Unconfirmed, doubt);
+            var isLikely = uses.Count == 0 || !usages.TrueForAll(usage => IsOnlyForStartup(finding, usage));
+            return new(CodeUsage.Required, doubt, isLikely ? PremiseBasis.Guessed : PremiseBasis.Unknown);
         }
 
         if (uses.Exists(use => use.Need.Level != DependencyStrength.Soft))
         {
-            return new(WitnessVerdict.Limited, "only startup code, health checks or work that runs again require it");
+            return new(CodeUsage.Limited, "only startup code, health checks or work that runs again require it");
         }
 
         return uses is [var first, ..]
-            ? new(WitnessVerdict.Handled, first.Need.Reason ?? "its failure is handled")
-            : new(WitnessVerdict.Unreached, "no route, consumer or job calls it");
+            ? new(CodeUsage.Handled, first.Need.Reason ?? "its failure is handled")
+            : new(CodeUsage.Unreached, "no route, consumer or job calls it");
+    }
+
+    /// <summary>Returns true for a database client that only startup code calls, as for migrations, while the work uses another one.</summary>
+    private bool IsOnlyForStartup(CodeFinding finding, ClientUsage usage)
+    {
+        var databaseIds = _references
+            .GetProjectAndReferences(usage.Program)
+            .SelectMany(project => project.Dependencies)
+            .Where(client => Libraries.Server.FindByName(client.Technology)?.Kind == Libraries.ServerKind.Database)
+            .Select(client => client.Id)
+            .ToHashSet();
+        var work = usage.Program.Entries.Where(entry => entry.Kind is not (EntryKind.Startup or EntryKind.Health));
+        return finding.RuleId == RuleIds.DatabaseWithoutRetry
+            && usage.Uses.TrueForAll(use =>
+                use is { Entry.Kind: EntryKind.Startup or EntryKind.Health, Need.IsLibraryUse: false }
+            )
+            && work.SelectMany(entry => entry.Needs).Any(need => databaseIds.Contains(need.Dependency));
     }
 
     /// <summary>Returns why a program may require the client although no path shows it; null if it does not.</summary>
@@ -311,5 +360,5 @@ internal sealed class CodeWitnesses
 
     private sealed record ClientUse(ProgramEntry Entry, ProgramEntryDependency Need);
 
-    private sealed record ClientUsage(CodeProject Program, bool IsClientKnown, List<ClientUse> Uses);
+    private sealed record ClientUsage(CodeProject Program, bool IsClientKnown, bool IsDenied, List<ClientUse> Uses);
 }

@@ -45,7 +45,7 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
         [
             .. FindStateHolders(component)
                 .Where(s => !s.IsAlternative)
-                .Select(s => new ScaleOutBlocker(s.Name) { At = s.Evidence.FirstOrDefault()?.At })
+                .Select(CodePremises.CreateBlocker)
                 .UnionBy(component.ScaleOutBlockers, blocker => blocker.Name)
                 .Concat(volume),
         ];

@@ -15,7 +15,7 @@ internal static class DeploymentFindingRefiner
     /// <param name="isTurnedOff">Returns true for the ID of a rule that the user has turned off.</param>
     public static SystemModel Refine(SystemModel system, Predicate<string> isTurnedOff)
     {
-        if (system is { ProgramDeployments.IsEmpty: true, IdsWithDeclaredFallback.IsEmpty: true })
+        if (system.ProgramDeployments.IsEmpty)
         {
             return system;
         }
@@ -24,12 +24,8 @@ internal static class DeploymentFindingRefiner
         return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses, isTurnedOff))],
-            CodeFindings =
-            [
-                .. RefineFindings(system).Where(finding => !UnprotectedClientFindings.HasDeclaredFallback(finding, system)),
-            ],
+            CodeFindings = [.. RefineFindings(system)],
             ProgramDeployments = [],
-            IdsWithDeclaredFallback = [],
         };
     }
 
@@ -80,6 +76,7 @@ internal static class DeploymentFindingRefiner
     )
     {
         var reported = system.CodeFindings.ToLookup(GetFindingKey);
+        var premises = new CodePremises(system);
         var blockers =
             from program in system.ProgramDeployments
             where program.Target.Id == target.Id
@@ -90,7 +87,7 @@ internal static class DeploymentFindingRefiner
             where
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }
-            select (program.Component!.Id, Blocker: DescribeBlocker(finding, program));
+            select (program.Component!.Id, Blocker: premises.CreateBlocker(finding));
         var blockersById = blockers
             .DistinctBy(b => (b.Id, b.Blocker.Name))
             .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
@@ -103,24 +100,6 @@ internal static class DeploymentFindingRefiner
                     ScaleOutBlockers = [.. blockersById[component.Id]],
                 }
                 : component;
-    }
-
-    private static ScaleOutBlocker DescribeBlocker(CodeFinding finding, ProgramDeployment program)
-    {
-        var type = new NodeId(finding.NodeId).Name;
-        ScaleOutBlocker blocker = finding.RuleId switch
-        {
-            RuleIds.LocalDatabaseFile => new("the database file"),
-            RuleIds.InMemorySession => new("the in-memory cache"),
-            RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
-            RuleIds.MissingBackplane => new("the SignalR messages"),
-            RuleIds.CriticalState => new($"the messages of {type}"),
-            RuleIds.JobWithoutLeader => new(type, IsTimer: true),
-            RuleIds.LocalFileStorage => new("the local files"),
-            _ when finding.Properties.LostContent is { } content => new($"the {content}"),
-            _ => new(program.Projects.SelectMany(p => p.State).FirstOrDefault(s => s.Id == finding.NodeId)?.Name ?? type),
-        };
-        return blocker with { At = finding.Evidence.FirstOrDefault()?.At, RuleId = finding.RuleId };
     }
 
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>

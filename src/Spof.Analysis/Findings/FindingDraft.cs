@@ -26,7 +26,11 @@ internal sealed record FindingDraft
 
     public required Remedy Fix { get; init; }
 
+    /// <summary>The basis of the evidence.</summary>
     public required PremiseBasis Basis { get; init; }
+
+    /// <summary>A further fact that the rule requires, and that the files do not show; null if there is none.</summary>
+    public Premise? Premise { get; init; }
 
     public OutageCertainty Verdict { get; init; } = OutageCertainty.Certain;
 
@@ -113,10 +117,11 @@ internal sealed record FindingDraft
     private Finding CreateFinding(DeploymentTarget target, AffectedServices services)
     {
         ImmutableArray<string> downEntryPoints = AreEntryPointsDown ? [.. EntryPoints.Select(e => e.Id)] : [];
+        var basis = Verdict == OutageCertainty.Possible ? PremiseBasis.Unknown : Basis;
         var severity = SeverityPolicy.Decide(
             Severity with
             {
-                Basis = Basis,
+                Basis = basis,
                 EntryPoint = Severity.EntryPoint ?? EntryPoints.MinBy(e => e.Tier),
             }
         );
@@ -137,7 +142,8 @@ internal sealed record FindingDraft
             Stops = downEntryPoints,
             Chain = Chain,
             Witness = Witness,
-            Basis = Verdict == OutageCertainty.Possible || Severity.Uncertainty is not null ? PremiseBasis.Unknown : Basis,
+            Basis = basis,
+            Premises = Premise is null ? [] : [Premise],
             Verdict = Verdict,
             Remedy = Fix,
             Unknowns = Unknowns,

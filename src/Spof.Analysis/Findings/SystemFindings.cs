@@ -6,12 +6,16 @@ namespace Spof.Analysis.Findings;
 /// <summary>Runs all system rules, merges their findings with those of the code rules, and sorts them by severity.</summary>
 internal static class SystemFindings
 {
-    public static ImmutableArray<Finding> FindInSystem(SystemModel system, IEnumerable<TargetAnalysis> targets)
+    public static ImmutableArray<Finding> FindInSystem(
+        SystemModel system,
+        IEnumerable<TargetAnalysis> targets,
+        PremiseAnswers answers
+    )
     {
         var state = new CriticalStateFinder(system.Projects);
         var found = targets
             .SelectMany(
-                target => FindInTarget(target, state),
+                target => FindInTarget(target, state, answers),
                 (target, finding) => SeverityPolicy.ApplyDeployment(finding, target.Index.Target)
             )
             .ToList();
@@ -19,7 +23,7 @@ internal static class SystemFindings
         return
         [
             .. CodeRuleFindings
-                .Merge(system, AddConditions(system, found))
+                .Merge(system, AddConditions(system, found), answers)
                 .Select(AddTemplateValueEvidence)
                 .OrderByDescending(f => (f.Level, f.Stops.Length, f.CallPath?.EntryCount))
                 .ThenBy(f => f.Basis)
@@ -44,27 +48,31 @@ internal static class SystemFindings
         Finding AddCondition(Finding finding)
         {
             var premises = premisesByTarget[finding.TargetId!];
-            var production = premises.FindProduction();
-            if (production is not null && alternatives.MayLackFinding(finding, findingsByTarget))
+            var guesses = finding.Basis == PremiseBasis.Guessed ? premises.FindAll(finding) : [];
+            guesses = guesses.Where(premise => premise.Kind != PremiseKind.Production);
+            if (alternatives.MayLackFinding(finding, findingsByTarget))
             {
-                return SeverityPolicy.ApplyProductionGuess(finding) with { Condition = production.Statement };
+                guesses = premises.FindProduction().Concat(guesses);
             }
 
-            var guesses = finding.Basis == PremiseBasis.Guessed ? premises.FindAll(finding) : [];
-            return finding with
-            {
-                Condition = guesses
-                    .FirstOrDefault(p => p is { Basis: PremiseBasis.Guessed, Denial: not null } && p != production)
-                    ?.Statement,
-            };
+            return PremisePolicy.Apply(
+                finding,
+                guesses.Where(premise => premise is { Basis: PremiseBasis.Guessed, Denial: not null })
+            );
         }
     }
 
     /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
-    public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state)
+    public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state, PremiseAnswers? answers = null)
     {
+        answers ??= new([]);
         var findings = SystemRuleCatalog.CreateRules(target, state).SelectMany(rule => rule.FindAll());
-        return [.. InMemoryStateRule.MergeWithSingleInstanceFindings([.. findings])];
+        return
+        [
+            .. from finding in InMemoryStateRule.MergeWithSingleInstanceFindings([.. findings])
+            where !finding.Premises.Any(answers.IsDenied)
+            select PremisePolicy.Apply(finding with { Premises = [] }, finding.Premises.Select(answers.Confirm)),
+        ];
     }
 
     /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>

@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using Spof.Libraries;
 using Spof.Shared;
 
@@ -21,6 +20,7 @@ internal sealed class FailureModeBuilder
     private readonly HashSet<string> _unsharedStateNames;
     private readonly ILookup<SourcePosition?, string> _assumedServersByClient;
     private readonly HashSet<string> _tokenIssuerIds;
+    private readonly ILookup<string, Dependency> _hardCallsByServerId;
 
     public FailureModeBuilder(Assessment assessment, PrimaryFunction function, LossCalculator losses)
     {
@@ -41,8 +41,11 @@ internal sealed class FailureModeBuilder
             select (Call: call, Client: client, ServerId: function.Services.GetOwnerId(call.Targets[0]))
         ).ToList();
         _assumedServersByClient = calls
-            .Where(use => use.Call is { IsAssumed: true, Strength: DependencyStrength.Unknown })
+            .Where(use => use.Call is { ServerBasis: >= PremiseBasis.Guessed, Strength: DependencyStrength.Unknown })
             .ToLookup(use => use.Client.Evidence.FirstOrDefault()?.At, use => use.ServerId);
+        _hardCallsByServerId = target
+            .Dependencies.Where(d => d is { Strength: DependencyStrength.Hard, Targets.Length: 1 })
+            .ToLookup(d => d.Targets[0]);
         _tokenIssuerIds =
         [
             .. calls.Where(use => Server.FindByName(use.Client.Technology) == Server.OpenId).Select(use => use.ServerId),
@@ -185,10 +188,7 @@ internal sealed class FailureModeBuilder
         }
 
         var status = FindStatus(key, component, failure, loss);
-        var condition = weaknesses
-            .Prepend(failure)
-            .FirstOrDefault(f => f is { IsAccepted: false, Level: > FindingLevel.Note, TargetId: not null })
-            ?.Condition;
+        var condition = FindCondition([failure, .. weaknesses]) ?? FindGuessedHostUse(component, loss);
         if (
             status is null or FailureModeStatus.Safe or FailureModeStatus.Note
             && FindVariantWithOneInstance(component) is { } variant
@@ -219,6 +219,31 @@ internal sealed class FailureModeBuilder
             Weaknesses = [.. weaknesses.Select(finding => finding.Fingerprint)],
             UnknownIds = status == FailureModeStatus.Question ? GetUnknownIds(key, component) : [],
         };
+    }
+
+    /// <summary>Returns the condition of the first error or warning, unless another of its rule has none.</summary>
+    private static string? FindCondition(Finding?[] findings)
+    {
+        var risks = findings.OfType<Finding>().Where(f => f is { IsAccepted: false, Level: > FindingLevel.Note });
+        return risks.GroupBy(f => f.RuleId).FirstOrDefault()?.MinBy(f => f.Condition is not null)?.Condition;
+    }
+
+    /// <summary>Returns the guess that a service calls an external host, if each setting that names it only suggests that.</summary>
+    private string? FindGuessedHostUse(Component? server, Loss loss)
+    {
+        if (server is null || !loss.IsProven || !new NodeId(server.Id).IsHost)
+        {
+            return null;
+        }
+
+        var calls = _hardCallsByServerId[server.Id].ToList();
+        return
+            calls is [var first, ..]
+            && calls.TrueForAll(call =>
+                call.Evidence.Where(e => e.Layer == EvidenceLayer.Config).GetBasis() == PremiseBasis.Guessed
+            )
+            ? PremiseFactory.DescribeDependency(_components[_function.Services.GetOwnerId(first.From)], server)
+            : null;
     }
 
     private string? FindVariantWithOneInstance(Component? component) =>

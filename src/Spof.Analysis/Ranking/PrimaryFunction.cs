@@ -22,6 +22,7 @@ internal sealed class PrimaryFunction
 {
     private readonly DependencyResolver _resolver;
     private readonly HashSet<string> _publicComponentIds;
+    private readonly HashSet<string> _guessedRootIds;
     private readonly ILookup<string, string> _undeclaredIdsByName;
     private readonly ILookup<string, PrimaryRoute> _routesByServiceName;
     private readonly Dictionary<string, HashSet<PrimaryRoute>> _startupUses = [];
@@ -32,6 +33,13 @@ internal sealed class PrimaryFunction
         Target = target;
         _resolver = new DependencyResolver(target);
         _publicComponentIds = [.. target.EntryPoints.Where(e => !e.IsBackground).Select(e => e.ComponentId)];
+        _guessedRootIds =
+        [
+            .. target
+                .EntryPoints.Where(e => e.Evidence.GetBasis() == PremiseBasis.Guessed)
+                .Select(e => e.ComponentId)
+                .Intersect(target.Components.Where(c => c.Projects.IsEmpty).Select(c => c.Id)),
+        ];
         _undeclaredIdsByName = target.Components.Where(c => c.IsUndeclared).ToLookup(c => c.Name, c => c.Id);
         var serviceNames = _resolver.Services.Services.Select(service => service.Name).ToHashSet<string?>();
         var services = _resolver.Services.Services.RemoveAll(service => service.Tier >= EntryPoint.SideTier);
@@ -96,7 +104,7 @@ internal sealed class PrimaryFunction
         group route by route.Service.Name into routes
         let count = routes.Count(r => r.IsCounted && !r.IsJob)
         orderby count descending
-        select new PrimaryService(routes.Key, count);
+        select new PrimaryService(routes.Key, count) { Basis = GetUserBasis(routes.First()) };
 
     /// <summary>Returns the key of an unresolved address in <see cref="Uses"/>.</summary>
     public string GetKey(UnlinkedEndpoint endpoint) => GetKey(endpoint.GetServerName());
@@ -155,6 +163,10 @@ internal sealed class PrimaryFunction
 
     private bool IsUsedBy(RouteDependency dependency, string serviceName) =>
         Uses.TryGetValue(GetKey(dependency), out var uses) && _routesByServiceName[serviceName].Any(uses.ContainsKey);
+
+    /// <summary>Returns a guess for a workload with unread code that is an entry point only because nothing calls it.</summary>
+    private PremiseBasis GetUserBasis(PrimaryRoute route) =>
+        _guessedRootIds.Contains(route.Service.Id) ? PremiseBasis.Guessed : PremiseBasis.Read;
 
     private bool IsPublic(PrimaryRoute route) => route.Route.ComponentIds.Any(_publicComponentIds.Contains);
 

@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using static Spof.Model.SettingEntry;
 
 namespace Spof.Analysis.Ranking;
@@ -34,9 +33,10 @@ public static class QuestionFinder
                 .Take(MaxRowsPerTarget);
             var factory = new ServerQuestionFactory(target);
             questions.AddRange(rows.Select(row => (factory.Create(row), EstimateImpact(row))));
-            questions.AddRange(CreatePremiseQuestions(assessment, target));
         }
 
+        var guesses = assessment.UnacceptedFindings.SelectMany(PremisePolicy.CreateQuestions);
+        questions.AddRange(guesses.Select(question => ((Question?)question, 0.0)));
         questions.Add(CreateServiceQuestion(system));
         return
         [
@@ -106,23 +106,6 @@ public static class QuestionFinder
             {
                 IsDefault = names.SequenceEqual(assumed),
             };
-    }
-
-    /// <summary>Returns a question for each guess of an open error or warning. Another question asks which deployment is production.</summary>
-    private static IEnumerable<(Question?, double)> CreatePremiseQuestions(Assessment assessment, DeploymentTarget target)
-    {
-        var premises = new PremiseFinder(assessment.System, target);
-        return from finding in assessment.UnacceptedFindings
-            where finding.TargetId == target.Id && finding.Condition is not null
-            from premise in premises.FindAll(finding)
-            where premise is { Basis: PremiseBasis.Guessed, Confirmation.Section: not "targets", Denial: not null }
-            let question = new Question(
-                $"premise:{premise.Statement}",
-                $"Is it true that {premise.Statement}?",
-                $"{premise.At}: this only suggests it",
-                [new("Yes", [premise.Confirmation!]), new("No", [premise.Denial!])]
-            )
-            select ((Question?)question, 0.0);
     }
 
     /// <summary>Returns the chart or the folder that contains a file.</summary>

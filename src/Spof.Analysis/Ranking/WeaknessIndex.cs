@@ -62,6 +62,8 @@ internal sealed class WeaknessIndex
     /// <summary>Gets the findings of a component or an unresolved address, first those that fail the most routes.</summary>
     public IEnumerable<Finding> this[string key] => _findingsByKey[key];
 
+    public static bool IsAboutClient(string ruleId) => ClientRuleIds.Contains(ruleId);
+
     /// <summary>Returns true for a finding about data that one instance of a program keeps to itself.</summary>
     public static bool IsAboutState(Finding finding) =>
         finding.RuleId is RuleIds.StateBlocksScaleOut or RuleIds.LocalDatabaseFile
@@ -106,7 +108,7 @@ internal sealed class WeaknessIndex
             { RuleId: RuleIds.MissingTimeout, Witness: [_, .., var server] } => _function.Services.GetOwnerId(server),
             { RuleId: RuleIds.SlowRecovery, Witness: [var server, _, ..] } => _function.Services.GetOwnerId(server),
             { RuleId: RuleIds.SingleCloudZone or RuleIds.StateBlocksScaleOut or RuleIds.UnreplicatedStore } => finding.NodeId,
-            _ when ClientRuleIds.Contains(finding.RuleId) => FindServer(finding),
+            _ when IsAboutClient(finding.RuleId) => FindServer(finding),
             _ when IsAboutState(finding) => FindProgram(finding),
             _ => null,
         };

@@ -36,7 +36,7 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
         new FindingDraft
         {
             RuleId = ruleId,
-            Severity = new(effect) { Uncertainty = defect.Uncertainty, Mitigation = FindMitigation(component, defect) },
+            Severity = new(effect) { Mitigation = FindMitigation(component, defect) },
             Message = defect.Problem,
             NodeId = component.Id,
             NodeName = component.Name,
@@ -45,6 +45,7 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
             Chain = [.. defect.Evidence.Distinct()],
             Witness = [component.Id],
             Basis = defect.Evidence.GetBasis(),
+            Premise = defect.Premise,
             Fix = defect.Fix,
             Discriminator = defect.Kind.ToString(),
         }.ToFinding(analysis);

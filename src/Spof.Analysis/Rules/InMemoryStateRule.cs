@@ -18,7 +18,6 @@ internal sealed class InMemoryStateRule : ISystemRule
     public const string StateCountProperty = "heldCount";
 
     private const string ShortLivedReason = "the state is short-lived, and no second instance is known";
-    private const string AlternativeReason = "it is unknown whether the deployment selects this class";
 
     private readonly TargetAnalysis _analysis;
     private readonly DeploymentTarget _target;
@@ -60,7 +59,8 @@ internal sealed class InMemoryStateRule : ISystemRule
             .Where(f =>
                 f.RuleId == RuleIds.StateBlocksScaleOut
                 && f.Properties["instances"] == "1"
-                && !f.LevelReasons.Intersect([ShortLivedReason, AlternativeReason]).Any()
+                && f.Premises.IsEmpty
+                && !f.LevelReasons.Contains(ShortLivedReason)
             )
             .ToDictionary(f => f.NodeId, StringComparer.Ordinal);
         var singleInstanceFindings = findings
@@ -121,11 +121,7 @@ internal sealed class InMemoryStateRule : ISystemRule
         return new FindingDraft
         {
             RuleId = RuleIds.StateBlocksScaleOut,
-            Severity = new(FindingEffect.LostWork)
-            {
-                Mitigation = mitigation,
-                Uncertainty = holders[0].IsAlternative ? AlternativeReason : null,
-            },
+            Severity = new(FindingEffect.LostWork) { Mitigation = mitigation },
             Message = DescribeProblem(component, holders[0], mayRunSeveralInstances),
             NodeId = component.Id,
             NodeName = component.Name,
@@ -135,6 +131,9 @@ internal sealed class InMemoryStateRule : ISystemRule
             Chain = evidence,
             Witness = [component.Id],
             Basis = basis,
+            Premise = holders[0].IsAlternative
+                ? new(PremiseKind.Behavior, $"the settings of '{component.Name}' select {names}", PremiseBasis.Unknown)
+                : null,
             Fix = new($"Move {names} to a shared store.", CriticalStateFinder.SharedStateCaution),
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("class", "dataLoss")

@@ -51,10 +51,8 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
         return new FindingDraft
         {
             RuleId = RuleIds.MissedSlo,
-            Severity = new(FindingEffect.Malfunction)
-            {
-                Uncertainty = isProven ? null : "it is an estimate without measured figures",
-            },
+            Severity = new(FindingEffect.Malfunction),
+            Unknowns = isProven ? [] : [new("availability", "it is an estimate without measured figures")],
             Message =
                 $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(sloPercent)}{mode}: {downtime} of downtime a year, {allowed} allowed.{cause}",
             NodeId = entryPoint.Id,

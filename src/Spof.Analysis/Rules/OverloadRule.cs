@@ -77,7 +77,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
         return new FindingDraft
         {
             RuleId = ruleId,
-            Severity = SeverityFacts.FromFailure(cascade.Loss.Class, cascade.Verdict, FindingEffect.Overload),
+            Severity = SeverityFacts.FromFailure(cascade.Loss.Class, FindingEffect.Overload),
             Message = DescribeProblem(cascade, component, name),
             NodeId = nodeId,
             NodeName = name,

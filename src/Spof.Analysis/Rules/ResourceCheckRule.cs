@@ -79,15 +79,10 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         return [.. down.EntryPoints.Select(e => analysis.Index.Target.EntryPoints[e])];
     }
 
-    private SeverityFacts GetSeverityFacts(Component component, ConceptCheck check)
-    {
-        SeverityFacts facts = check.Kind switch
+    private SeverityFacts GetSeverityFacts(Component component, ConceptCheck check) =>
+        check.Kind switch
         {
-            CheckKind.WrongPort or CheckKind.MissingSessionAffinity => new(FindingEffect.LostWork)
-            {
-                Uncertainty = check.At.IsGuess ? "the connection is inferred" : null,
-            },
-            CheckKind.LostInPublishing => new(FindingEffect.LostWork),
+            CheckKind.WrongPort or CheckKind.MissingSessionAffinity or CheckKind.LostInPublishing => new(FindingEffect.LostWork),
             _ when check.Concept == QuotaConcept => new(FindingEffect.LostWork),
             _ when check.IsAboutRedundancy() => new(FindingEffect.ReducedAvailability)
             {
@@ -95,8 +90,11 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             },
             _ => new(FindingEffect.Weakness),
         };
-        return check.UnknownReason is null ? facts : facts with { Uncertainty = "it depends on an unknown value" };
-    }
+
+    private static Premise? FindPremise(Component component, ConceptCheck check) =>
+        check is { Kind: CheckKind.WrongPort or CheckKind.MissingSessionAffinity, At.IsGuess: true }
+            ? new(PremiseKind.Dependency, $"'{component.Name}' {check.Problem}", PremiseBasis.Unknown, check.At.At)
+            : null;
 
     private string? FindMitigation(Component component, ConceptCheck check) =>
         IsReportedElsewhere(component, check) ? "another finding reports the outage" : null;
@@ -148,6 +146,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             Chain = [check.At],
             Witness = [component.Id],
             Basis = PremiseBasis.Read,
+            Premise = FindPremise(component, check),
             Fix = remedy with { Edit = GetEditKind(check.Kind) },
             Unknowns = check.UnknownReason is { } reason ? [new UnknownFact(check.Concept, reason, check.At.At)] : [],
             Discriminator = check.Concept,

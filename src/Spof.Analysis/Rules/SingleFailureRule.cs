@@ -208,11 +208,7 @@ internal sealed class SingleFailureRule : ISystemRule
         SeverityFacts GetSeverityFacts(EntryPointImpact impact)
         {
             var effect = impact.Mode == OperationMode.Start ? FindingEffect.BlockedStartup : FindingEffect.Outage;
-            var facts = SeverityFacts.FromFailure(
-                failure.IncludesInstances ? FailureClass.Instance : failure.Class,
-                impact.Cut.Verdict,
-                effect
-            );
+            var facts = SeverityFacts.FromFailure(failure.IncludesInstances ? FailureClass.Instance : failure.Class, effect);
             return facts with
             {
                 Effect = failure.IsForeignRegion ? FindingEffect.ReducedAvailability : facts.Effect,

@@ -33,6 +33,17 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
                 : recovery.Dependency.Evidence,
             Witness = [recovery.Server.Id, recovery.CallerId],
             Basis = basis,
+            Premise =
+                delay.After == RecoveryTrigger.RoleChange
+                    ? new(
+                        PremiseKind.Behavior,
+                        $"'{caller}' stays connected during a failover of '{recovery.Server.Name}'",
+                        PremiseBasis.Unknown
+                    )
+                    : null,
+            Unknowns = delay.MayBePrevented
+                ? [new("connection string", "it is not in the scanned files, and may prevent this")]
+                : [],
             Verdict = delay.MayBePrevented ? OutageCertainty.Possible : OutageCertainty.Certain,
             Fix = new(delay.Fix, $"Source: {delay.Source}.") { ConnectionOption = delay.ConnectionOption },
             Discriminator = $"{recovery.Server.Id}/{delay.After}",
@@ -42,12 +53,6 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
     private static SeverityFacts GetSeverityFacts(SlowRecovery recovery, List<EntryPoint> affected) =>
         new(FindingEffect.SpreadingFailure)
         {
-            Uncertainty = recovery.Delay switch
-            {
-                { MayBePrevented: true } => "the connection string is unknown and may prevent it",
-                { After: RecoveryTrigger.RoleChange } => "it depends on the timing of the failover",
-                _ => null,
-            },
             Mitigation = recovery switch
             {
                 { Delay.Seconds: not null } when affected.Count == 0 => "no entry point is known to require the client",

@@ -28,21 +28,36 @@ internal sealed class ServiceOutcomeBuilder(
         ];
     }
 
-    private static RouteOutcome MarkAsUnknown(RouteOutcome outcome, IEnumerable<string> unreachedServers) =>
-        outcome.State == RouteState.Up && unreachedServers.FirstOrDefault() is { } server
-            ? new(outcome.Route, RouteState.Unknown) { Condition = $"it has a client of {server}, whose callers were not found" }
+    private static RouteOutcome MarkAsUnknown(RouteOutcome outcome, IEnumerable<string> reasons) =>
+        outcome.State == RouteState.Up && reasons.FirstOrDefault() is { } reason
+            ? new(outcome.Route, RouteState.Unknown) { Condition = reason }
             : outcome;
 
-    /// <summary>Returns the names of the failed servers for which a service has a client, but no known call.</summary>
+    /// <summary>Returns, by service ID, the reasons why a failed server may affect a service although none of its routes or jobs calls it.</summary>
     private ILookup<string, string> FindUnreachedClients(ImmutableArray<string> failedIds)
     {
         var unreached =
             from dependency in index.Target.Dependencies
             from server in dependency.Targets.Intersect(failedIds)
             group dependency by (Service: index.Services.GetOwnerId(dependency.From), Server: server) into clients
-            where clients.All(client => client is { Callers: ClientCallers.Unresolved, Strength: DependencyStrength.Soft })
-            select clients.Key;
-        return unreached.ToLookup(pair => pair.Service, pair => index.Services.GetName(pair.Server));
+            let reason = DescribeClients(clients, index.Services.GetName(clients.Key.Server))
+            where reason is not null
+            select (clients.Key.Service, Reason: reason);
+        return unreached.ToLookup(pair => pair.Service, pair => pair.Reason);
+    }
+
+    private string? DescribeClients(IEnumerable<Dependency> clients, string server)
+    {
+        if (clients.All(client => client is { Callers: ClientCallers.Unresolved, Strength: DependencyStrength.Soft }))
+        {
+            return $"it has a client of {server}, whose callers were not found";
+        }
+
+        return clients.All(IsOfHostedService) ? $"a hosted service requires {server}, and its failure may stop the host" : null;
+
+        bool IsOfHostedService(Dependency client) =>
+            client is { Phase: UsagePhases.Background, Strength: DependencyStrength.Hard, CodeDependencyIds.IsEmpty: false }
+            && index.Services.GetOwnerId(client.From) == client.From;
     }
 
     private RouteOutcome GetOutcome(Service service, ServiceRoute route) =>

@@ -17,15 +17,13 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             _ when finding.Mitigation is { } mitigation => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            RuleIds.UnprotectedClient => UnprotectedClientFindings.FindMitigation(finding, witness!, system),
+            RuleIds.UnprotectedClient => UnprotectedClientFindings.FindMitigation(finding, witness!),
             RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
             RuleIds.DatabaseWithoutRetry when IsRepeatedForContext(finding) =>
                 "another warning reports the same cause for this database",
-            RuleIds.CriticalState when witness!.Verdict == WitnessVerdict.Unconfirmed && IsStateOutsideCallGraph(finding) =>
+            RuleIds.CriticalState when witness!.Basis == PremiseBasis.Guessed && IsStateOutsideCallGraph(finding) =>
                 "no route, consumer or job is known to write or read it",
-            RuleIds.LocalDataProtectionKeys when MayUnreadModuleShareKeys(finding) =>
-                "a module that was not read may run it on App Service, which shares the keys",
             RuleIds.InMemoryDatabase when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
                 "a sample uses it to run without a server",
             RuleIds.DevelopmentOnlyHealthEndpoint
@@ -42,16 +40,6 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             .Projects.SelectMany(project => project.State)
             .SelectMany(state => state.Evidence)
             .Any(item => item.At == finding.Evidence[0].At);
-
-    /// <summary>Returns true for the default keys of a program without a known workload, if an Azure module is missing.</summary>
-    private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
-        finding.Properties.UsesDefaultKeys
-        && system.Gaps.Any(gap => gap.MayHideAzureResources)
-        && !system
-            .AnalyzedTargets.SelectMany(target => target.Components)
-            .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))
-            .SelectMany(new CriticalStateFinder(system.Projects).GetProjects)
-            .Any(project => project.Id == finding.ProjectId);
 
     /// <summary>
     /// Returns the console programs without background work, if only the code of a system with services is known.

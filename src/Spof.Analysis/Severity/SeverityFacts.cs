@@ -4,9 +4,6 @@ namespace Spof.Analysis.Severity;
 /// <param name="Effect">What happens if the finding is not fixed.</param>
 internal sealed record SeverityFacts(FindingEffect Effect)
 {
-    /// <summary>What is unknown about the effect, as a clause; null if the effect is certain.</summary>
-    public string? Uncertainty { get; init; }
-
     /// <summary>The basis of the least certain premise.</summary>
     public PremiseBasis Basis { get; init; }
 
@@ -18,9 +15,8 @@ internal sealed record SeverityFacts(FindingEffect Effect)
 
     /// <summary>Returns the facts about the failure of one instance, third party, host, zone or region.</summary>
     /// <param name="failureClass">What fails.</param>
-    /// <param name="certainty">Whether the effect depends on an unknown value.</param>
     /// <param name="componentEffect">The effect if an instance or a third party fails.</param>
-    public static SeverityFacts FromFailure(FailureClass failureClass, OutageCertainty certainty, FindingEffect componentEffect)
+    public static SeverityFacts FromFailure(FailureClass failureClass, FindingEffect componentEffect)
     {
         var effect = failureClass switch
         {
@@ -28,9 +24,6 @@ internal sealed record SeverityFacts(FindingEffect Effect)
             FailureClass.Host or FailureClass.Zone => FindingEffect.DomainOutage,
             _ => FindingEffect.RegionOutage,
         };
-        return new(effect)
-        {
-            Uncertainty = certainty == OutageCertainty.Possible ? "the outage depends on an unknown value" : null,
-        };
+        return new(effect);
     }
 }

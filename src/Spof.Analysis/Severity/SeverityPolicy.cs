@@ -10,8 +10,6 @@ internal static class SeverityPolicy
     /// <summary>The least critical tier whose outage is an error.</summary>
     public const int MaxCriticalTier = 1;
 
-    private const string OtherProductionReason = "another deployment may be production";
-
     /// <summary>
     /// Returns the level of a system finding. The effect sets it; certainty, criticality and mitigations can only lower it.
     /// </summary>
@@ -19,7 +17,6 @@ internal static class SeverityPolicy
     {
         var (level, maxTier, reason) = RateEffect(facts.Effect);
         return new SeverityDecision(level, [reason])
-            .Limit(FindingLevel.Note, facts.Uncertainty)
             .LimitByBasis(facts.Basis)
             .LimitByCriticality(facts.EntryPoint, maxTier)
             .Limit(FindingLevel.Note, facts.Mitigation);
@@ -56,17 +53,6 @@ internal static class SeverityPolicy
         finding.Class != FailureClass.ThirdParty && GetNonProductionReason(target) is { } reason
             ? Limit(finding, FindingLevel.Note, "this is a development setup: " + reason)
             : finding;
-
-    /// <summary>Limits a finding that another deployment lacks, if that one may be production.</summary>
-    public static Finding ApplyProductionGuess(Finding finding) =>
-        Limit(finding, FindingLevel.Warning, OtherProductionReason) with
-        {
-            Basis = finding.Basis.And(PremiseBasis.Guessed),
-        };
-
-    /// <summary>Returns the level for a comparison with a baseline, in which both sides make the same guess about production.</summary>
-    public static FindingLevel GetLevelOfChange(Finding finding) =>
-        finding.LevelReasons.LastOrDefault() == OtherProductionReason ? FindingLevel.Error : finding.Level;
 
     /// <summary>
     /// Replaces the caveat of a warning about a connection string, after a deployment has replaced that string.
@@ -123,14 +109,6 @@ internal static class SeverityPolicy
             _ => throw new ArgumentOutOfRangeException(nameof(effect)),
         };
 
-    private static SeverityDecision LimitByBasis(this SeverityDecision decision, PremiseBasis basis) =>
-        basis switch
-        {
-            PremiseBasis.Unknown => decision.Limit(FindingLevel.Note, "a premise takes several guesses"),
-            PremiseBasis.Guessed => decision.Limit(FindingLevel.Warning, "a premise is guessed"),
-            _ => decision,
-        };
-
     private static SeverityDecision LimitByCriticality(this SeverityDecision decision, EntryPoint? entryPoint, int? maxTier)
     {
         if (maxTier is null)
@@ -149,7 +127,7 @@ internal static class SeverityPolicy
             > MaxCriticalTier => FindingLevel.Warning,
             _ => FindingLevel.Error,
         };
-        var origin = entryPoint.IsTierGuessed ? ", which is guessed from its name" : "";
+        var origin = entryPoint.TierBasis == PremiseBasis.Guessed ? ", which is guessed" : "";
         return decision.Limit(maximum, $"'{entryPoint.Name}' has tier {entryPoint.Tier}{origin}");
     }
 
@@ -162,7 +140,8 @@ internal static class SeverityPolicy
             _ => null,
         };
 
-    private static Finding Limit(Finding finding, FindingLevel maximum, string reason) =>
+    /// <summary>Lowers a finding to a level, if it is higher.</summary>
+    public static Finding Limit(Finding finding, FindingLevel maximum, string reason) =>
         finding.Level > maximum ? SetLevel(finding, maximum, reason) : finding;
 
     private static Finding SetLevel(Finding finding, FindingLevel level, string reason) =>

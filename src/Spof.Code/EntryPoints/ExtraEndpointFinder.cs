@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Health;
 using SpofAnalyzers.Interpreter;
 
@@ -7,14 +8,6 @@ namespace Spof.Code.EntryPoints;
 /// <summary>Finds out whether a web program answers paths that are not among its known routes.</summary>
 internal static class ExtraEndpointFinder
 {
-    private static readonly string[] ApplicationTypeNames =
-    [
-        "WebApplication",
-        "IApplicationBuilder",
-        "IEndpointRouteBuilder",
-        "RouteGroupBuilder",
-    ];
-
     /// <summary>Parts of the names of methods that can answer any path with success or a redirect.</summary>
     private static readonly string[] CatchAllWords =
     [
@@ -75,7 +68,7 @@ internal static class ExtraEndpointFinder
         call.Kind == CallKind.Method
         && call.Arguments.Select(argument => argument.Type)
             .Append(call.ReceiverType)
-            .Any(type => ApplicationTypeNames.Contains(type?.Name));
+            .Any(type => HostTypes.CanMapEndpoints(type?.Name));
 
     private static ExtraEndpoints Classify(EvaluatedCall call)
     {

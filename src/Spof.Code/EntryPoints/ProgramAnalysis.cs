@@ -45,7 +45,7 @@ internal static class ProgramAnalysis
             new UnmodeledPackageIntrinsics(graph),
         ]);
         graph.Log.ObservedNames.UnionWith(
-            QueuedJobEntryPoints.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))
+            ClientIntrinsics.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))
         );
         var startup = StartupEvaluator.Evaluate(graph);
         var web = new WebApplicationModel(graph);

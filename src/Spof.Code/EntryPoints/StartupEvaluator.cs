@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
@@ -17,14 +18,8 @@ internal sealed class StartupEvaluator : IIntrinsic
     /// <summary>The names of the parameter types that identify a method that configures the host.</summary>
     private static readonly HashSet<string> HostBuilderTypeNames =
     [
-        "IServiceCollection",
-        "IApplicationBuilder",
-        "IEndpointRouteBuilder",
-        "IWebHostBuilder",
-        "IHostBuilder",
-        "IHostApplicationBuilder",
-        "WebApplication",
-        "WebApplicationBuilder",
+        .. HostTypes.Builders,
+        .. HostTypes.Pipelines,
         "RouteGroupBuilder",
         "ContainerBuilder",
         "IFunctionsHostBuilder",

@@ -581,9 +581,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
         return isFireAndForget ? scope.WithMaxStrength(CallDependencyStrength.Soft, CallReason.NotAwaited) : scope;
     }
 
+    public static string[] EnqueueMethodNames { get; } = ["Enqueue", "Schedule", "AddOrUpdate", "ContinueJobWith"];
+
     /// <summary>Returns true for a call that stores an expression, which a worker runs later.</summary>
     public static bool IsJobEnqueueCall(EvaluatedCall call) =>
-        call.Name is "Enqueue" or "Schedule" or "AddOrUpdate" or "ContinueJobWith"
+        EnqueueMethodNames.Contains(call.Name)
         && call.Arguments.Any(argument =>
             argument.Value is Closure && (!call.IsBound || LibraryCalls.IsExpressionTree(argument))
         );

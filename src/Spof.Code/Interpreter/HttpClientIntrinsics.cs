@@ -10,8 +10,6 @@ internal static class HttpClientIntrinsics
 {
     public const string AddHttpClient = nameof(AddHttpClient);
 
-    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Patch", "Delete", "Head"];
-
     /// <summary>Returns the route that a request calls, without host and query; null if its path is unknown.</summary>
     public static string? GetRoute(string? verb, Value? url)
     {
@@ -134,7 +132,7 @@ internal static class HttpClientIntrinsics
         var routeAttribute = call
             .Method?.GetAttributes()
             .FirstOrDefault(candidate =>
-                candidate.ApplicationSyntaxReference is not null && HttpMethods.Contains(candidate.GetName())
+                candidate.ApplicationSyntaxReference is not null && HttpVerbs.All.Contains(candidate.GetName())
             );
         if (routeAttribute is { } attribute)
         {
@@ -148,7 +146,7 @@ internal static class HttpClientIntrinsics
             return remote with { Url = url, Route = GetRoute(method?.AsString, url) };
         }
 
-        var verb = Array.Find(HttpMethods, name => call.Name.StartsWith(name, StringComparison.Ordinal));
+        var verb = Array.Find(HttpVerbs.All, name => call.Name.StartsWith(name, StringComparison.Ordinal));
         var isHttpClient =
             call.ReceiverType?.FindLibraryType("HttpClient") is not null
             || (call.Receiver as Instance)?.Type?.Name == "HttpClient";

@@ -135,6 +135,10 @@ internal static class ClientMapper
                 Resilience = ResilienceMapper.ToResilience(client, calls),
                 Strength = strength,
                 Access = access,
+                Callers =
+                    calls.Count > 0 && calls.All(c => c.UnusedContainingTypeName is not null)
+                        ? ClientCallers.None
+                        : ClientCallers.Any,
                 Phase = PhaseMapper.ToPhase(usePhase, kind),
                 Evidence = EvidenceMapper.ToEvidence(
                     client.IsMatchedByName,

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.CodeAnalysis.Diagnostics;
 using SpofAnalyzers.Rules;
 
@@ -36,7 +35,7 @@ internal static class CompilerSuppressions
     }
 
     /// <summary>Creates an assumption that counts the suppressed findings per rule, or returns null if there are none.</summary>
-    public static Assumption? CreateSuppressionAssumption(IEnumerable<string> suppressedRuleIds)
+    public static Premise? CreateSuppressionAssumption(IEnumerable<string> suppressedRuleIds)
     {
         var counts = suppressedRuleIds
             .GroupBy(id => id, StringComparer.Ordinal)
@@ -45,12 +44,10 @@ internal static class CompilerSuppressions
             .ToArray();
         return counts.Length == 0
             ? null
-            : new Assumption(
-                "accepted-in-code",
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"Findings of code rules count as accepted if they are suppressed in code, in an .editorconfig file or by NoWarn: {string.Join(", ", counts)}."
-                )
+            : new Premise(
+                PremiseKind.Protection,
+                $"Findings of code rules count as accepted if they are suppressed in code, in an .editorconfig file or by NoWarn: {string.Join(", ", counts)}.",
+                PremiseBasis.Read
             );
     }
 }

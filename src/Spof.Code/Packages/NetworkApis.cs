@@ -10,15 +10,15 @@ internal static class NetworkApis
     /// <summary>The type that starts other programs, which can contact any server.</summary>
     public const string ProcessType = "System.Diagnostics.Process";
 
-    private static readonly string[] HttpVerbs = ["Send", "Get", "Post", "Put", "Patch", "Delete"];
+    private static readonly string[] RequestMethods = ["Send", .. HttpVerbs.Common];
 
     /// <summary>For each type, the name prefixes of the methods that contact the server.</summary>
     private static readonly Dictionary<string, string[]> MethodPrefixesByType = new()
     {
-        ["System.Net.Http.HttpClient"] = HttpVerbs,
-        ["System.Net.Http.HttpMessageInvoker"] = HttpVerbs,
-        ["System.Net.Http.Json.HttpClientJsonExtensions"] = HttpVerbs,
-        ["System.Net.Http.HttpClientExtensions"] = HttpVerbs,
+        ["System.Net.Http.HttpClient"] = RequestMethods,
+        ["System.Net.Http.HttpMessageInvoker"] = RequestMethods,
+        ["System.Net.Http.Json.HttpClientJsonExtensions"] = RequestMethods,
+        ["System.Net.Http.HttpClientExtensions"] = RequestMethods,
         ["System.Net.Http.IHttpClientFactory"] = [],
         ["System.Net.WebRequest"] = ["GetResponse", "BeginGetResponse"],
         ["System.Net.HttpWebRequest"] = ["GetResponse", "BeginGetResponse"],
@@ -41,7 +41,7 @@ internal static class NetworkApis
     private static readonly HashSet<string> ProxyAttributes =
     [
         "System.ServiceModel.OperationContractAttribute",
-        .. HttpVerbs.SelectMany(verb => new[] { $"Refit.{verb}Attribute", $"RestEase.{verb}Attribute" }),
+        .. RequestMethods.SelectMany(verb => new[] { $"Refit.{verb}Attribute", $"RestEase.{verb}Attribute" }),
     ];
 
     /// <summary>The abstractions of .NET behind which the application chooses a store, with the prefixes of their remote methods.</summary>

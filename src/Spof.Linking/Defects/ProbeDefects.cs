@@ -121,9 +121,7 @@ internal sealed class ProbeDefects(
         }
 
         var mayBeOverridden = configuration.HasUnknownSources || !_container.Arguments.IsEmpty;
-        var doubt = mayBeOverridden
-            ? "the command line or a variable that is not in the scanned files may change the setting"
-            : null;
+        var unknownPremise = mayBeOverridden ? $"no argument or unread variable changes how '{workload.Name}' listens" : null;
         if (_listener.FindAddress() is { } address && probe.Port is { } port && !MayCommandLineSelect(port))
         {
             var listens = mayBeOverridden ? "may listen" : "listens";
@@ -134,7 +132,7 @@ internal sealed class ProbeDefects(
                     $"calls port {port}, but the program {listens} on {address.Port}",
                     CorrectPort,
                     address.Evidence,
-                    doubt
+                    unknownPremise
                 );
             }
 
@@ -145,7 +143,7 @@ internal sealed class ProbeDefects(
                     $"calls the pod's address, but the program {listens} only on localhost",
                     ListenOnAllAddresses,
                     address.Evidence,
-                    doubt
+                    unknownPremise
                 );
             }
         }
@@ -157,12 +155,18 @@ internal sealed class ProbeDefects(
                 "gets 400, because AllowedHosts rejects the pod's address",
                 SendHostHeader,
                 filter.Evidence,
-                doubt
+                unknownPremise
             );
         }
 
         return _listener.FindHttp2Only() is { } protocol
-            ? CreateDefect(probe, "uses HTTP/1.1, but the program accepts only HTTP/2", UseGrpcProbe, protocol.Evidence, doubt)
+            ? CreateDefect(
+                probe,
+                "uses HTTP/1.1, but the program accepts only HTTP/2",
+                UseGrpcProbe,
+                protocol.Evidence,
+                unknownPremise
+            )
             : null;
     }
 
@@ -188,7 +192,7 @@ internal sealed class ProbeDefects(
                 $"gets 401, because {probe.Path} requires authorization",
                 AllowAnonymous,
                 [endpoint.At],
-                doubt: null
+                unknownPremise: null
             )
             : null;
 
@@ -204,7 +208,7 @@ internal sealed class ProbeDefects(
                 $"gets 404, because {probe.Path} is mapped only in Development",
                 MapEndpoint,
                 [endpoint.At],
-                doubt: null
+                unknownPremise: null
             );
         }
 
@@ -216,8 +220,14 @@ internal sealed class ProbeDefects(
             var dependsOnEnvironment = disabled.When.All(when =>
                 when is { Key: EffectiveConfiguration.EnvironmentKey, And: null }
             );
-            var doubt = dependsOnEnvironment ? null : "the setting may come from a source that is not in the scanned files";
-            return CreateDefect(probe, $"gets 404, because its settings do not map {probe.Path}", MapEndpoint, [mapping], doubt);
+            var unknownPremise = dependsOnEnvironment ? null : $"no unread setting of '{workload.Name}' maps {probe.Path}";
+            return CreateDefect(
+                probe,
+                $"gets 404, because its settings do not map {probe.Path}",
+                MapEndpoint,
+                [mapping],
+                unknownPremise
+            );
         }
 
         if (server.ExtraEndpoints == ExtraEndpoints.Content && !IsNamedLikeProbe(probe.Path))
@@ -235,7 +245,7 @@ internal sealed class ProbeDefects(
             var cause = deployed.Project.Entries.Any(entry => ProbePathMatcher.HasPath(entry, probe.Path))
                 ? $"gets 405, because the program does not map {probe.Path} for GET"
                 : $"gets 404, because the program does not map {probe.Path}";
-            return CreateDefect(probe, cause, CorrectPath, healthEndpoints, doubt: null);
+            return CreateDefect(probe, cause, CorrectPath, healthEndpoints, unknownPremise: null);
         }
 
         return healthEndpoints.Length > 0 && IsNamedLikeProbe(probe.Path)
@@ -244,7 +254,7 @@ internal sealed class ProbeDefects(
                 $"calls {probe.Path}, which was not found in the code",
                 CorrectPath,
                 healthEndpoints,
-                "a library or middleware may answer it"
+                $"no library or middleware of '{workload.Name}' answers {probe.Path}"
             )
             : null;
     }
@@ -257,12 +267,12 @@ internal sealed class ProbeDefects(
         string cause,
         Remedy fix,
         IEnumerable<Evidence> evidence,
-        string? doubt
+        string? unknownPremise
     )
     {
         var isRestarted = probe.IsLiveness || ReferenceEquals(probe, _container.StartupProbe);
         var setsOnlyStatus = !isRestarted && ReferenceEquals(probe, _container.HealthCheck);
-        var effect = doubt switch
+        var effect = unknownPremise switch
         {
             not null => "Every instance may fail it.",
             _ when isRestarted => "Every instance restarts repeatedly.",
@@ -278,7 +288,7 @@ internal sealed class ProbeDefects(
             [probe.At, .. evidence, .. deployed.Evidence]
         )
         {
-            Uncertainty = doubt,
+            Premise = unknownPremise is null ? null : new(PremiseKind.Protection, unknownPremise, PremiseBasis.Unknown),
             Mitigation = harmlessReason,
         };
     }
@@ -298,7 +308,11 @@ internal sealed class ProbeDefects(
             $"'{workload.Name}' migrates its database before it listens. If that takes over {limit.Seconds} s, its {probe} probe restarts it every time.";
         return new(DefectKind.InterruptedStartup, problem, AllowLongerStartup, [limit.At, migration])
         {
-            Uncertainty = "the duration of a migration is unknown",
+            Premise = new(
+                PremiseKind.Behavior,
+                $"a migration of '{workload.Name}' can take over {limit.Seconds} s",
+                PremiseBasis.Unknown
+            ),
         };
     }
 }

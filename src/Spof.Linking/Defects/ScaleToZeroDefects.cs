@@ -62,7 +62,10 @@ internal static class ScaleToZeroDefects
         var problem = $"{subject} without requests. '{work.Name}' then stops until the next request.";
         yield return new(DefectKind.NoWakeUpForBackgroundWork, problem, KeepOneInstanceOrAddRule, [evidence, work.At!])
         {
-            Uncertainty = work.Kind == EntryKind.Consumer ? null : "the work may be needed only while there are requests",
+            Premise =
+                work.Kind == EntryKind.Consumer
+                    ? null
+                    : new(PremiseKind.Behavior, $"'{work.Name}' must run while there are no requests", PremiseBasis.Unknown),
         };
     }
 }

@@ -6,7 +6,11 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
     /// <summary>The number of zones that most cloud regions have.</summary>
     private const int UsualZoneCount = 3;
 
-    private const string UnknownZoneCountReason = "the number of zones is unknown";
+    private static readonly Premise UsualZones = new(
+        PremiseKind.Behavior,
+        $"the cluster has only {UsualZoneCount} zones",
+        PremiseBasis.Unknown
+    );
 
     private static readonly Remedy MakeRoom = new(
         "Use a spread constraint that allows several pods in each, or run fewer replicas.",
@@ -100,7 +104,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
         {
             var problem =
                 $"'{workload.Name}' asks for {instances} replicas, one in each zone. With {UsualZoneCount} zones, the others stay Pending.";
-            return new(DefectKind.NoRoom, problem, MakeRoom, GetEvidence(antiAffinity)) { Uncertainty = UnknownZoneCountReason };
+            return new(DefectKind.NoRoom, problem, MakeRoom, GetEvidence(antiAffinity)) { Premise = UsualZones };
         }
 
         return null;
@@ -119,7 +123,13 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             var problem = $"{subject} hangs, because its percentages allow neither an extra instance nor a missing one.";
             return new(DefectKind.BlockedRollout, problem, WidenUpdateLimits, [workload.InstancesAt])
             {
-                Uncertainty = workload.Instances.IsExact ? null : "it depends on the current number of instances",
+                Premise = workload.Instances.IsExact
+                    ? null
+                    : new(
+                        PremiseKind.Behavior,
+                        $"'{workload.Name}' is updated while it runs its fewest instances",
+                        PremiseBasis.Unknown
+                    ),
             };
         }
 
@@ -139,7 +149,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
                 $"{subject} hangs if there are only {UsualZoneCount} zones: the new pod stays Pending, and no old pod may stop first.";
             return new(DefectKind.BlockedRollout, problem, RemoveOldInstanceFirst, GetEvidence(antiAffinity))
             {
-                Uncertainty = UnknownZoneCountReason,
+                Premise = UsualZones,
             };
         }
 
@@ -148,7 +158,7 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             var problem = $"{subject} hangs if the new pod gets another host, because the old pod keeps the volume attached.";
             return new(DefectKind.BlockedRollout, problem, ReleaseVolumeFirst, [volume, workload.At])
             {
-                Uncertainty = "it depends on the host that the scheduler chooses",
+                Premise = new(PremiseKind.Behavior, $"a new pod of '{workload.Name}' can get another host", PremiseBasis.Unknown),
             };
         }
 

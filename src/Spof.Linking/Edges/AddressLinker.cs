@@ -9,13 +9,8 @@ namespace Spof.Linking;
 /// True if requests succeed without these components, because they only receive telemetry or belong to the same primary-replica
 /// cluster as the caller.
 /// </param>
-/// <param name="IsMatchedByName">True if at least one host was matched by name alone, without a declaration.</param>
-internal sealed record LinkedAddress(
-    ImmutableArray<string> Targets,
-    AccessModes ProvidedAccess,
-    bool IsSoft,
-    bool IsMatchedByName
-)
+/// <param name="Basis">A guess if at least one host was matched by name alone, without a declaration.</param>
+internal sealed record LinkedAddress(ImmutableArray<string> Targets, AccessModes ProvidedAccess, bool IsSoft, PremiseBasis Basis)
 {
     /// <summary>The id of the only node through which the client discovers the rest of its cluster, or null.</summary>
     public string? SeedNodeId { get; init; }
@@ -146,7 +141,7 @@ internal sealed class AddressLinker(
             return null;
         }
 
-        return new LinkedAddress(clustered, providedAccess, isSoft, isMatchedByName)
+        return new LinkedAddress(clustered, providedAccess, isSoft, isMatchedByName ? PremiseBasis.Guessed : PremiseBasis.Read)
         {
             SeedNodeId = componentIds is [var only] && clustered[0] != only ? only : null,
         };

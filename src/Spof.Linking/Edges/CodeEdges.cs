@@ -25,7 +25,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             programProjects.SelectMany(p => p.Dependencies)
         );
         graph.SetProgram(component.Id, program);
-        graph.Programs.Add(ConfiguredPrograms.IncludeDependencies(program, programProjects, configuration));
+        graph.Programs.Add((component.Id, ConfiguredPrograms.IncludeDependencies(program, programProjects, configuration)));
         var entryDependencyResolver = new EntryDependencyResolver(program, programProjects.SelectMany(p => p.Dependencies));
         foreach (var project in programProjects)
         {
@@ -215,7 +215,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             return null;
         }
 
-        if ((linked.IsMatchedByName || MayBeReplacedDefault(setting, linked, configuration)) && hostEvidenceIndex >= 0)
+        var isGuess = linked.Basis == PremiseBasis.Guessed || MayBeReplacedDefault(setting, linked, configuration);
+        if (isGuess && hostEvidenceIndex >= 0)
         {
             evidenceChain = evidenceChain.SetItem(hostEvidenceIndex, evidenceChain[hostEvidenceIndex].MarkAsGuess());
         }
@@ -323,12 +324,21 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
             || configuration.HasUnknownSources;
     }
 
-    /// <summary>Returns true if only a settings file names a store, and a Secret that was not read may name another.</summary>
-    private bool MayBeReplacedDefault(Setting? setting, LinkedAddress linked, EffectiveConfiguration configuration) =>
-        setting is not null
-        && configuration.HasUnknownSources
-        && !configuration.IsSetByDeployment(setting)
-        && linked.Targets.Any(id => graph.FindComponent(id)?.Kind.IsStore() == true);
+    /// <summary>
+    /// Returns true if only a settings file names the server, and production may use another one: a Secret that was not read may
+    /// name another store, or the host is named after another environment.
+    /// </summary>
+    private bool MayBeReplacedDefault(Setting? setting, LinkedAddress linked, EffectiveConfiguration configuration)
+    {
+        return setting is not null && !configuration.IsSetByDeployment(setting) && linked.Targets.Any(MayBeReplaced);
+
+        bool MayBeReplaced(string id) =>
+            (configuration.HasUnknownSources && graph.FindComponent(id)?.Kind.IsStore() == true)
+            || (
+                new NodeId(id) is { IsHost: true } host
+                && EnvironmentNames.IsHostOfOtherEnvironment(host.Path, configuration.Environment)
+            );
+    }
 
     private static bool HasOnlyLocalDefault(CodeAddress address, ImmutableArray<EndpointAddress> endpoints) =>
         address.Key is not null && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host));

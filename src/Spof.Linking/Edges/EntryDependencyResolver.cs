@@ -203,7 +203,9 @@ internal sealed class EntryDependencyResolver
             {
                 Strength = DependencyStrength.Soft,
                 Phase = UsagePhases.Background,
-                Callers = ClientCallers.Unresolved,
+
+                // The callers do not matter for a client that has a fallback.
+                Callers = dependency.Strength == DependencyStrength.Soft ? ClientCallers.Known : ClientCallers.Unresolved,
             };
         }
 

@@ -263,7 +263,10 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
 
     private static Dependency CreateEdge(string callerId, CodeDependency client, Component server)
     {
-        var edge = CreateClientEdge(callerId, client, server.Id) with { IsAssumed = true };
+        var edge = CreateClientEdge(callerId, client, server.Id) with
+        {
+            ServerBasis = server.IsUndeclared ? PremiseBasis.Unknown : PremiseBasis.Guessed,
+        };
         if (server is { IsUndeclared: true, CandidateIds: null })
         {
             return edge;

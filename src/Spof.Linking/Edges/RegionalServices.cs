@@ -25,7 +25,7 @@ internal static class RegionalServices
         }
 
         graph.CountEndpoint(resolved: true);
-        return MissingAddressLinker.CreateClientEdge(caller.Id, client, id) with { IsAssumed = false };
+        return MissingAddressLinker.CreateClientEdge(caller.Id, client, id);
     }
 
     /// <summary>

@@ -51,7 +51,7 @@ internal static class BackgroundWorkFinder
 
         bool IsBackgroundWork(ProgramEntry entry, ProgramEntryDependency dependency, Component component)
         {
-            if (entry.Kind is EntryKind.Consumer or EntryKind.Job)
+            if (entry is { Kind: EntryKind.Consumer or EntryKind.Job } or { Kind: EntryKind.Background, IsRepeated: false })
             {
                 return true;
             }

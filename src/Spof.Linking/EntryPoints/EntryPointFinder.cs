@@ -170,7 +170,7 @@ internal sealed class EntryPointFinder(
             Kind = kind,
             ComponentId = component.Id,
             Tier = isForOperators ? EntryPoint.SideTier : defaultTier,
-            IsTierGuessed = isForOperators && !isKnownTool,
+            TierBasis = isForOperators && !isKnownTool ? PremiseBasis.Guessed : PremiseBasis.Read,
             Evidence = [evidence],
         };
     }

@@ -63,7 +63,7 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
         var demotedIds = entryPoints
             .Zip(servingPrograms, (entryPoint, program) => (EntryPoint: entryPoint, program?.Id))
             .GroupBy(pair => pair.Id, pair => pair.EntryPoint)
-            .Where(served => served.All(e => e is { Tier: EntryPoint.SideTier, IsTierGuessed: false, IsSideWorkload: false }))
+            .Where(served => served.All(e => e is { Tier: EntryPoint.SideTier, TierBasis: not PremiseBasis.Guessed }))
             .Where(served => served.Any(e => e.IsNamedByUser))
             .Select(served => served.Key)
             .ToHashSet();

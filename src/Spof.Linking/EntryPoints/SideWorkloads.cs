@@ -24,7 +24,12 @@ internal sealed class SideWorkloads(TargetGraph graph)
         var sideIds = FindSideWorkloadIds(entryPoints);
         return sideIds.Count == 0
             ? entryPoints
-            : [.. entryPoints.Select(e => IsSide(e) ? e with { Tier = EntryPoint.SideTier, IsSideWorkload = true } : e)];
+            :
+            [
+                .. entryPoints.Select(e =>
+                    IsSide(e) ? e with { Tier = EntryPoint.SideTier, TierBasis = PremiseBasis.Guessed } : e
+                ),
+            ];
 
         bool IsSide(EntryPoint entryPoint) =>
             entryPoint.Tier < EntryPoint.SideTier

@@ -48,7 +48,10 @@ public static class FragmentMerge
             Inputs = [.. systems.SelectMany(s => s.Inputs)],
             Gaps = [.. gaps],
             Remarks = [.. systems.SelectMany(s => s.Remarks), .. unmatchedRules],
-            Assumptions = [.. systems.SelectMany(s => s.Assumptions).DistinctBy(a => a.Id)],
+            Assumptions = [.. systems.SelectMany(s => s.Assumptions).Distinct()],
+
+            // A denial could also remove a finding about a workload of the same name in another repository.
+            PremiseSettings = [.. systems.SelectMany(s => s.PremiseSettings).Where(setting => setting.IsTrue)],
             Projects = [.. systems.SelectMany(s => s.Projects)],
             CodeFindings =
             [

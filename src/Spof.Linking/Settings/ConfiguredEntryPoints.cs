@@ -42,8 +42,7 @@ internal static class ConfiguredEntryPoints
                         Name = setting.Name,
                         IsNamedByUser = true,
                         Tier = setting.Tier ?? result[i].Tier,
-                        IsTierGuessed = result[i].IsTierGuessed && setting.Tier is null,
-                        IsSideWorkload = result[i].IsSideWorkload && setting.Tier is null,
+                        TierBasis = setting.Tier is null ? result[i].TierBasis : PremiseBasis.Confirmed,
                         Owner = setting.Owner ?? result[i].Owner,
                         Target = setting.Target ?? result[i].Target,
                         ReadTarget = setting.ReadTarget ?? result[i].ReadTarget,
@@ -172,12 +171,7 @@ internal static class ConfiguredEntryPoints
             .Where(e => sideWorkloads.GetServers(e.Item) is [var only] && only == workload.Id)
             .ToList();
         routes.ForEach(route =>
-            entryPoints[route.Index] = route.Item with
-            {
-                Tier = EntryPoint.SideTier,
-                IsTierGuessed = false,
-                IsSideWorkload = false,
-            }
+            entryPoints[route.Index] = route.Item with { Tier = EntryPoint.SideTier, TierBasis = PremiseBasis.Confirmed }
         );
         return routes.Count > 0;
     }

@@ -73,6 +73,10 @@ internal sealed class SettingMatcher
             .. all.SelectMany(t => t.Components).Select(NamedNode.FromComponent),
             .. all.SelectMany(t => t.EntryPoints).Select(GetExposingNode),
         ];
+        var addresses = all.SelectMany(t => t.Unlinked)
+            .Where(u => !u.IsProject)
+            .Select(u => new NamedNode(u.GetSettingName(), u.GetServerName(), []));
+        var undeclared = nodes.Where(node => new NodeId(node.Id).IsUndeclared).Select(node => node with { Id = node.Name });
         NamedNode[] domains = [.. all.SelectMany(t => t.Domains).Select(NamedNode.FromDomain)];
         foreach (var entry in settings.EntryPoints.Where(e => !IsMatched(e.At, e.Name)))
         {
@@ -92,6 +96,7 @@ internal sealed class SettingMatcher
                 : new(
                     address.At,
                     $"'addresses' match '{address.Name}' is not an unresolved address: it was removed, or the files now set it"
+                        + NodeNameResolver.FormatSuggestion(addresses.Concat(undeclared), address.Name)
                 );
         }
 
@@ -146,7 +151,7 @@ internal sealed class SettingMatcher
 
             var problem = !FindMatchingIds(domains, text).IsEmpty
                 ? " is a failure domain; name a component here, and use 'domains' to place it"
-                : " matches nothing" + NodeNameResolver.FormatSuggestion(nodes, text);
+                : " matches nothing" + NodeNameResolver.FormatSuggestion(nodes.Concat(addresses), text);
             return new SettingRemark(at, statement + problem);
         }
     }

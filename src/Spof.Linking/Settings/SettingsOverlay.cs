@@ -5,7 +5,6 @@ internal sealed class SettingsOverlay(SpofSettings settings)
 {
     private readonly SettingMatcher _matches = new();
     private readonly List<SettingRemark> _contradictions = [];
-    private readonly HashSet<string> _idsWithFallback = new(StringComparer.Ordinal);
 
     public void ApplyAddresses(TargetGraph graph)
     {
@@ -23,11 +22,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             .Concat(settings.Links.Select(link => (Text: link.To, link.At)));
         foreach (var (text, at) in names)
         {
-            NamedNode[] addresses =
-            [
-                .. graph.UnlinkedEndpoints.Select(e => new NamedNode(e.GetSettingName(), e.GetServerName(), [])),
-            ];
-            if (NodeNameResolver.FindMatchingIds(addresses, text) is [var name] && ResolveComponentIds(graph, at, text).IsEmpty)
+            if (StatedAddresses.FindName(graph, text) is { } name && ResolveComponentIds(graph, at, text).IsEmpty)
             {
                 new StatedAddresses(graph, _matches).Apply(new(name, ServerSetting.External, at), serverName: text);
             }
@@ -45,6 +40,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             {
                 _matches.RecordIgnored(node.At, ids.Select(graph.FindComponent).OfType<Component>());
                 _matches.MarkEffective(node.At);
+                MarkAsCorrected(graph, graph.Dependencies.Where(d => d.Targets.All(ids.Contains)));
                 graph.RemoveComponents(ids.ToHashSet(StringComparer.Ordinal));
                 continue;
             }
@@ -59,7 +55,10 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                     );
                 }
 
-                if (!RepeatsFiles(component, node))
+                if (
+                    !RepeatsFiles(component, node)
+                    || (node.Fallback is not null && graph.Dependencies.Any(d => d.Targets.Contains(id)))
+                )
                 {
                     _matches.MarkEffective(node.At);
                 }
@@ -89,14 +88,20 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 _matches.MarkApplied(link);
             }
 
-            if (link.Strength is not null || from.SelectMany(graph.GetDependencies).Any(d => d.Targets.Any(to.Contains)))
+            var callerIds = graph
+                .Components.Where(c => from.Contains(c.Id) || from.Contains(c.ServedBy ?? ""))
+                .Select(c => c.Id)
+                .ToHashSet();
+            var existing = callerIds.SelectMany(graph.GetDependencies).Where(d => d.Targets.Any(to.Contains)).ToList();
+            MarkAsCorrected(graph, existing);
+            if (link.Strength is not null || existing.Count > 0)
             {
                 _matches.MarkEffective(link.At);
             }
 
             if (link.Strength is not { } strength)
             {
-                graph.ReplaceDependencies(d => from.Contains(d.From) && d.Targets.Any(to.Contains) ? null : d);
+                graph.ReplaceDependencies(d => callerIds.Contains(d.From) && d.Targets.Any(to.Contains) ? null : d);
                 continue;
             }
 
@@ -104,8 +109,9 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             var existingLinks = new HashSet<(string From, string To)>();
             graph.ReplaceDependencies(d =>
             {
-                var linkedTargets = from.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
+                var linkedTargets = callerIds.Contains(d.From) ? d.Targets.Where(to.Contains).ToArray() : [];
                 existingLinks.UnionWith(linkedTargets.Select(t => (d.From, t)));
+                existingLinks.UnionWith(linkedTargets.Select(t => (graph.FindComponent(d.From)!.ServedBy ?? d.From, t)));
                 return linkedTargets.Length > 0
                     ? d with
                     {
@@ -151,11 +157,6 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     }
 
     /// <summary>
-    /// Returns the IDs of the components for which the user declares a fallback. Call this after all targets are linked.
-    /// </summary>
-    public ImmutableArray<string> GetIdsWithFallback() => [.. _idsWithFallback];
-
-    /// <summary>
     /// Returns a remark for each setting that matches nothing or that the files contradict. Call this after all targets are
     /// linked.
     /// </summary>
@@ -163,14 +164,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         _matches.GetUnmatchedSettingRemarks(settings, targets).Concat(_contradictions.DistinctBy(remark => remark.At));
 
     /// <summary>Applies the configured fallbacks. An edge becomes soft only if every one of its targets has a fallback.</summary>
-    private void ApplyFallbacks(TargetGraph graph, Dictionary<string, NodeSetting> fallbacks)
+    private static void ApplyFallbacks(TargetGraph graph, Dictionary<string, NodeSetting> fallbacks)
     {
-        foreach (var (id, node) in fallbacks.Where(f => f.Value.Fallback != FallbackKind.None))
-        {
-            // The component may be gone: another 'nodes' setting can ignore it, which removes it from the graph.
-            _idsWithFallback.UnionWith((graph.FindComponent(id)?.Aliases ?? []).Prepend(id));
-        }
-
         graph.ReplaceDependencies(d =>
         {
             var targetSettings = d.Targets.Select(t => fallbacks.GetValueOrDefault(graph.FindComponent(t)?.Id ?? t)).ToArray();
@@ -179,11 +174,13 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 return d;
             }
 
+            graph.CorrectedClients.Add(d.From, d.CodeDependencyIds);
             return d with
             {
                 Strength = targetSettings.All(s => s!.Fallback != FallbackKind.None)
                     ? DependencyStrength.Soft
                     : DependencyStrength.Hard,
+                Callers = d.Callers == ClientCallers.Unresolved ? ClientCallers.Known : d.Callers,
                 Evidence =
                 [
                     .. d.Evidence,
@@ -213,6 +210,14 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 .Where(use => use.Store.Kind.IsStore()),
         ];
 
+    private static void MarkAsCorrected(TargetGraph graph, IEnumerable<Dependency> dependencies)
+    {
+        foreach (var dependency in dependencies)
+        {
+            graph.CorrectedClients.Add(dependency.From, dependency.CodeDependencyIds);
+        }
+    }
+
     private static Evidence CreateLinkEvidence(LinkSetting link) =>
         new(EvidenceLayer.Config, link.At, $"links: {link.From} → {link.To}", PremiseBasis.Confirmed);
 
@@ -237,14 +242,14 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         return _matches.ResolveNodeIds(graph.Declaration.Id, [.. candidates.Select(NamedNode.FromComponent)], at, text);
     }
 
-    /// <summary>Returns true if a setting states nothing, or only the replica count that a manifest has.</summary>
+    /// <summary>Returns true if a setting states nothing but a fallback, or the replica count that a manifest has.</summary>
     private static bool RepeatsFiles(Component component, NodeSetting node)
     {
         var isCountRead =
             component is { IsExternal: false, Instances.IsExact: true } && component.GetInstanceBasis() == PremiseBasis.Read;
         var isCountRepeated = node.Replicas is null || (isCountRead && node.Replicas == component.Instances.Min);
         return isCountRepeated
-            && node is { Failover: null, Domains.IsEmpty: true, Capacity: null, Fallback: null, Availability: null, Sla: null };
+            && node is { Failover: null, Domains.IsEmpty: true, Capacity: null, Availability: null, Sla: null };
     }
 
     private static string? FindContradiction(Component component, NodeSetting node)
@@ -287,6 +292,7 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             changed = changed with
             {
                 Instances = Count.FromExact(replicas),
+                Checks = changed.Checks.RemoveAll(check => replicas > 1 && check.Kind == CheckKind.SingleCloudInstance),
                 Required = Count.FromExact(component.Replication == ReplicationStyle.Quorum ? (replicas / 2) + 1 : 1),
                 Unknowns = [.. changed.Unknowns.Where(u => u.What is not ("instances" or "redundancy"))],
             };
@@ -348,7 +354,13 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 Shares = [.. shares.Where(s => s.Instances > 0)],
                 Evidence = [evidence],
             };
-            changed = changed with { Placements = [.. changed.Placements.Where(p => p.Kind != kind), placement] };
+            changed = changed with
+            {
+                Placements = [.. changed.Placements.Where(p => p.Kind != kind), placement],
+                Checks = changed.Checks.RemoveAll(check =>
+                    kind == FailureDomainKind.Zone && check.Kind == CheckKind.SingleCloudZone
+                ),
+            };
             foreach (var name in names)
             {
                 graph.AddDomain(new FailureDomain(NodeId.FormatFailureDomain(kind, name), kind, name, null, [evidence]));

@@ -4,10 +4,21 @@ namespace Spof.Linking;
 /// <remarks>Unlike a <c>links</c> entry, this keeps what the code shows about the routes that call the server.</remarks>
 internal sealed class StatedAddresses(TargetGraph graph, SettingMatcher matches)
 {
+    /// <summary>Returns the full name of the only unresolved address that a report may print as a text; otherwise null.</summary>
+    public static string? FindName(TargetGraph graph, string text)
+    {
+        NamedNode[] addresses =
+        [
+            .. graph.UnlinkedEndpoints.Select(e => new NamedNode(e.GetSettingName(), e.GetServerName(), [])),
+        ];
+        return NodeNameResolver.FindMatchingIds(addresses, text) is [var name] ? name : null;
+    }
+
     /// <summary>Links the addresses of a setting. A new external server gets the specified name, or else that of the address.</summary>
     public void Apply(ServerSetting setting, string? serverName = null)
     {
-        foreach (var endpoint in graph.UnlinkedEndpoints.Where(e => e.GetSettingName() == setting.Name).ToList())
+        var name = FindName(graph, setting.Name);
+        foreach (var endpoint in graph.UnlinkedEndpoints.Where(e => e.GetSettingName() == name).ToList())
         {
             matches.MarkMatched(setting.At, setting.Name);
             var key = UnlinkedEndpointKey.FromEndpoint(endpoint);
@@ -25,6 +36,10 @@ internal sealed class StatedAddresses(TargetGraph graph, SettingMatcher matches)
                 {
                     graph.AddDependency(edge with { Evidence = edge.Evidence.Add(evidence) });
                 }
+            }
+            else
+            {
+                graph.CorrectedClients.Add(endpoint.From, clients.Select(client => client.Id));
             }
 
             matches.MarkMatched(setting.At, setting.Server);

@@ -311,6 +311,11 @@ public sealed record Finding
     /// <summary>The basis of its least certain premise.</summary>
     public required PremiseBasis Basis { get; init; }
 
+    /// <summary>
+    /// The premises of its rule and of the code findings that it includes, and the guesses about the deployment that matter.
+    /// </summary>
+    public ImmutableArray<Premise> Premises { get; init; } = [];
+
     /// <summary>For an error or warning, the guessed premise without which it may be wrong, as a clause; otherwise null.</summary>
     public string? Condition { get; init; }
 

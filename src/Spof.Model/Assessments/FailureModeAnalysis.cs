@@ -27,8 +27,17 @@ public sealed record FailureModeAnalysis(ImmutableArray<PrimaryService> Services
 /// <param name="Routes">The number of its routes; 0 if it has none, or if they are unknown.</param>
 public sealed record PrimaryService(string Name, int Routes)
 {
-    /// <summary>Returns a text such as "web (212 routes)".</summary>
-    public override string ToString() => Routes == 0 ? Name : $"{Name} ({Phrases.FormatCount(Routes, "route", "routes")})";
+    /// <summary>How it was established that the service has users.</summary>
+    public PremiseBasis Basis { get; init; }
+
+    /// <summary>Returns a text such as "web (212 routes)", or "maybe proxy" for a guess.</summary>
+    public override string ToString() =>
+        this switch
+        {
+            { Routes: > 0 } => $"{Name} ({Phrases.FormatCount(Routes, "route", "routes")})",
+            { Basis: PremiseBasis.Guessed } => $"maybe {Name}",
+            _ => Name,
+        };
 }
 
 /// <summary>Counts the call sites whose destination is unknown, and the routes and jobs that reach them.</summary>

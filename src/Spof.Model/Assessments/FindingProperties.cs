@@ -50,6 +50,9 @@ public static class FindingProperties
         /// <summary>True if the state consists of connections or callbacks, which no store can share.</summary>
         public bool HoldsConnections => properties.ContainsKey(FindingKeys.HoldsConnections);
 
+        /// <summary>True if no code creates or registers the class that contains the finding.</summary>
+        public bool IsInUnusedClass => properties.ContainsKey(FindingKeys.IsInUnusedClass);
+
         /// <summary>True if Data Protection stores its keys in the default location.</summary>
         public bool UsesDefaultKeys => properties.ContainsKey(FindingKeys.UsesDefaultKeys);
 

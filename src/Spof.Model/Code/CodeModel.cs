@@ -21,7 +21,7 @@ public sealed record CodeModel
     public ImmutableArray<Gap> Gaps { get; init; } = [];
 
     /// <summary>The assumptions that the code analysis made, for example about findings that are accepted in code.</summary>
-    public ImmutableArray<Assumption> Assumptions { get; init; } = [];
+    public ImmutableArray<Premise> Assumptions { get; init; } = [];
 
     /// <summary>The domains that the projects list in <c>spof.internal_domains</c>.</summary>
     public ImmutableArray<string> InternalDomains { get; init; } = [];
@@ -84,6 +84,10 @@ public sealed record CodeProject
     /// The IDs of the dependencies that the evaluation of this program replaced, or found only in branches that it never takes.
     /// </summary>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
+
+    /// <summary>For a deployed program, the IDs of the dependencies that <c>spof.yml</c> removes or makes soft.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> DeniedDependencies { get; init; } = [];
 
     /// <summary>The dependencies that the program registers only under some settings, and that no route or job calls.</summary>
     public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
@@ -341,6 +345,9 @@ public enum ClientCallers
 
     /// <summary>No call of it was found, so only an unresolved call can reach it.</summary>
     Unresolved,
+
+    /// <summary>All its calls are in classes that no code creates or registers.</summary>
+    None,
 }
 
 /// <summary>Specifies the source of an address in code.</summary>

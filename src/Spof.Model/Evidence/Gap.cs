@@ -164,33 +164,3 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
     [JsonIgnore]
     public string? UnresolvedCallerId { get; init; }
 }
-
-/// <summary>An assumption that the analysis makes because no input provides the fact.</summary>
-/// <param name="Id">A stable identifier in kebab case.</param>
-/// <param name="Text">The assumption in one sentence.</param>
-public sealed record Assumption(string Id, string Text)
-{
-    /// <summary>The ID of the assumptions that come from an observation of <c>spof prove</c>.</summary>
-    public const string ObservedId = "observed";
-
-    /// <summary>The id of the assumption that lists the entry points whose tier was guessed from a name.</summary>
-    public const string GuessedTierId = "tier-from-name";
-
-    /// <summary>The ID of the assumption that a program without a workload is a tool, because of its name.</summary>
-    public const string GuessedToolId = "tool-from-name";
-
-    /// <summary>The ID of the assumption that lists the workloads that are taken to be outside the primary function.</summary>
-    public const string SideWorkloadId = "side-workload";
-
-    /// <summary>The ID of the assumption that a workload in the Development environment runs the code for production.</summary>
-    public const string ProductionCodeId = "production-code";
-
-    /// <summary>The ID of the assumption that a client without a known address uses a declared server.</summary>
-    public const string DeclaredServerId = "declared-server-is-used";
-
-    /// <summary>
-    /// Returns true if the assumption can lower or remove findings, so that a report must show it when the gate passes.
-    /// </summary>
-    public bool CanClearFindings() =>
-        Id is GuessedTierId or GuessedToolId or SideWorkloadId or ProductionCodeId or DeclaredServerId;
-}

@@ -30,7 +30,7 @@ internal sealed record SpofDocument
     /// <summary>The open questions. They are derived from the other members, and ignored when a result is read.</summary>
     public ImmutableArray<Question>? Questions { get; init; }
 
-    public ImmutableArray<Assumption> Assumptions { get; init; } = [];
+    public ImmutableArray<Premise> Assumptions { get; init; } = [];
 
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
 

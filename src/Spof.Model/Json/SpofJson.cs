@@ -111,7 +111,7 @@ public static class SpofJson
             NewLine = "\n",
             Converters =
             {
-                new OneLineConverter<Assumption>(compact),
+                new OneLineConverter<Premise>(compact),
                 new OneLineConverter<AvailabilityShare>(compact),
                 new OneLineConverter<CallHop>(compact),
                 new OneLineConverter<Count>(compact),

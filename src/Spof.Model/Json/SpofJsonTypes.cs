@@ -67,6 +67,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         CreateEnumConverter<TargetRole>(),
         CreateEnumConverter<UpdateStyle>(),
         CreateEnumConverter<OutageCertainty>(),
+        CreateEnumConverter<PremiseKind>(),
         CreateEnumConverter<WeaknessKind>(),
         CreateEnumConverter<RecoveryTrigger>(),
     ];

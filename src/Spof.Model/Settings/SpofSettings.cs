@@ -33,6 +33,8 @@ public sealed record SpofSettings
 
     public ImmutableArray<ServerSetting> Addresses { get; init; } = [];
 
+    public ImmutableArray<PremiseSetting> Premises { get; init; } = [];
+
     /// <summary>The severities by rule id or '*' pattern. The most specific match wins.</summary>
     public ImmutableArray<RuleSetting> Rules { get; init; } = [];
 
@@ -141,6 +143,12 @@ public sealed record NodeSetting
 /// <param name="Reason">The justification; null if none is specified.</param>
 /// <param name="At">The location of the setting.</param>
 public sealed record LinkSetting(string From, string To, DependencyStrength? Strength, string? Reason, SourcePosition At);
+
+/// <summary>The user's answer to a premise that no other section of <c>spof.yml</c> sets.</summary>
+/// <param name="Statement">The premise as reports print it. Quotation marks are optional.</param>
+/// <param name="IsTrue">True to confirm the premise; false to deny it, which removes the findings that require it.</param>
+/// <param name="At">The location of the setting.</param>
+public sealed record PremiseSetting(string Statement, bool IsTrue, SourcePosition At);
 
 /// <summary>The workloads that run a project, as the user states them in <c>spof.yml</c>.</summary>
 /// <param name="Project">The assembly name or path of the project.</param>

@@ -234,6 +234,9 @@ public sealed record ScaleOutBlocker(string Name, bool IsTimer = false)
     [JsonIgnore]
     public SourcePosition? At { get; init; }
 
+    /// <summary>The premise that the instances would not share it; null for a volume.</summary>
+    public Premise? Premise { get; init; }
+
     /// <summary>The code rule that reports it; null if there is none, or in a result read from a file.</summary>
     [JsonIgnore]
     public string? RuleId { get; init; }

@@ -38,13 +38,13 @@ public enum DefectKind
 /// <param name="Evidence">The locations, starting with the line to change.</param>
 public sealed record DeploymentDefect(DefectKind Kind, string Problem, Remedy Fix, ImmutableArray<Evidence> Evidence)
 {
-    /// <summary>What is unknown about the defect, as a clause; null if it is certain.</summary>
-    public string? Uncertainty { get; init; }
+    /// <summary>The unknown fact that the defect requires; null if it is certain.</summary>
+    public Premise? Premise { get; init; }
 
     /// <summary>What keeps instances serving despite the defect, as a clause; null if nothing does.</summary>
     public string? Mitigation { get; init; }
 
     /// <summary>Returns true if the defect is known to leave no instance that serves.</summary>
     public bool StopsAllInstances() =>
-        Uncertainty is null && Mitigation is null && Kind is DefectKind.NoWakeUp or DefectKind.FailingProbe;
+        Premise is null && Mitigation is null && Kind is DefectKind.NoWakeUp or DefectKind.FailingProbe;
 }

@@ -45,7 +45,13 @@ public sealed record SystemModel
     /// <inheritdoc cref="ManifestModel.Downloads"/>
     public ImmutableArray<DownloadedFolder> Downloads { get; init; } = [];
 
-    public ImmutableArray<Assumption> Assumptions { get; init; } = [];
+    /// <summary>The premises of the whole analysis.</summary>
+    public ImmutableArray<Premise> Assumptions { get; init; } = [];
+
+    /// <summary>The assumptions that can lower or remove findings, so that a report must show them when the gate passes.</summary>
+    [JsonIgnore]
+    public IEnumerable<Premise> GuessedAssumptions =>
+        Assumptions.Where(premise => premise.Basis == PremiseBasis.Guessed).DistinctBy(premise => premise.Kind);
 
     public ImmutableArray<CodeProject> Projects { get; init; } = [];
 
@@ -79,9 +85,8 @@ public sealed record SystemModel
     [JsonIgnore]
     public ImmutableArray<ProgramDeployment> ProgramDeployments { get; init; } = [];
 
-    /// <summary>The IDs of the components for which the user declares a fallback.</summary>
-    [JsonIgnore]
-    public ImmutableArray<string> IdsWithDeclaredFallback { get; init; } = [];
+    /// <summary>The entries under <c>premises</c> in <c>spof.yml</c> that the analysis has yet to apply.</summary>
+    public ImmutableArray<PremiseSetting> PremiseSettings { get; init; } = [];
 
     /// <summary>True if an analyzed target describes how the system runs in production.</summary>
     [JsonIgnore]
@@ -282,9 +287,9 @@ public sealed record Dependency
     [JsonIgnore]
     public bool IsTelemetry { get; init; }
 
-    /// <summary>True if the address is not in the scanned files, and the target is only assumed to be its server.</summary>
+    /// <summary>How the target was established. Without an address, a declared server is guessed, and any other is unknown.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsAssumed { get; init; }
+    public PremiseBasis ServerBasis { get; init; }
 
     /// <summary>
     /// True if the user configured whether the dependency is hard or soft, which applies where the code does not show it. Used
@@ -383,13 +388,9 @@ public sealed record EntryPoint
     /// <summary>The criticality, from 0 (most critical) to 3.</summary>
     public int Tier { get; init; } = 1;
 
-    /// <summary>True if only a name suggests that the entry point does not serve users.</summary>
+    /// <summary>How the tier was established. It is guessed if only a name or the lack of callers suggests a side workload.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsTierGuessed { get; init; }
-
-    /// <summary>True if the structure of the system shows that the entry point is outside the primary function.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsSideWorkload { get; init; }
+    public PremiseBasis TierBasis { get; init; }
 
     /// <summary>
     /// For a consumer whose program serves no requests: the name of the broker that keeps its messages while it is down; null

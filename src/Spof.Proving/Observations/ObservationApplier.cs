@@ -54,7 +54,7 @@ internal static class ObservationApplier
             Assumptions =
             [
                 .. code.Assumptions,
-                .. applied.Select(item => new Assumption(Assumption.ObservedId, Describe(item) + ".")),
+                .. applied.Select(item => new Premise(PremiseKind.Dependency, Describe(item) + ".", PremiseBasis.Confirmed)),
             ],
         };
         return (changed, remarks);

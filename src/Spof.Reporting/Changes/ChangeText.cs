@@ -186,9 +186,9 @@ internal static class ChangeText
             yield return SafeText.MakeSafe($"{remark.At}: {remark.Text.TrimEnd('.')}.", 500);
         }
 
-        foreach (var guess in assessment.System.Assumptions.Where(assumption => assumption.CanClearFindings()))
+        foreach (var guess in assessment.System.GuessedAssumptions)
         {
-            yield return guess.Text;
+            yield return guess.Statement;
         }
 
         var notes = assessment.Changes?.Findings.Count(c => c is { Kind: FindingChangeKind.New, Level: FindingLevel.Note }) ?? 0;

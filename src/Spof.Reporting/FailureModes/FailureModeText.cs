@@ -45,7 +45,7 @@ internal sealed class FailureModeText(Assessment assessment)
             .Where(f => !f.IsAboutFailure)
             .GroupBy(f => WeaknessText.Describe(f).Cause)
             .Take(MaxCauses - 1)
-            .Select(cause => DescribeCause(cause, row))
+            .Select(cause => HasOwnCondition(cause, row) ? $"maybe {cause.Key}" : DescribeCause(cause, row))
             .ToList();
         var clients = string.Join(", ", causes);
         return row switch
@@ -62,6 +62,13 @@ internal sealed class FailureModeText(Assessment assessment)
             },
         };
     }
+
+    private static bool HasOwnCondition(IEnumerable<Finding> cause, FailureModeRow row) =>
+        cause.All(finding => finding.Condition is not null && finding.Condition != row.Condition);
+
+    private static bool HasNoRetries(Finding finding) =>
+        finding.Properties.ContainsKey(Finding.NoRetriesProperty)
+        && !finding.Premises.Any(premise => premise is { Kind: PremiseKind.Protection, IsOpen: true });
 
     /// <summary>Names the client that does not retry if most routes may use another one.</summary>
     private static string DescribeCause(IGrouping<string, Finding> cause, FailureModeRow row) =>
@@ -83,7 +90,8 @@ internal sealed class FailureModeText(Assessment assessment)
                     failure.Nodes.SelectMany(id => _components[(row.TargetId, id)]).Select(c => c.Name),
                     maxShown: 3
                 ),
-            ({ Instances.Min: > 1 }, _) when row is { IsQuestion: true, Condition: not null } => "1 instance",
+            ({ Instances.Min: > 1 }, _) when row is { IsQuestion: true, Failure: null, Condition: not null } && !isDevelopment =>
+                "1 instance",
             _ when !row.Candidates.IsEmpty => DescribeCandidates(row.Candidates),
             ({ Kind: ComponentKind.Workload, IsExternal: false }, _) when isUnknown => UnknownReplicas,
             ({ Kind: not ComponentKind.ThirdParty }, _) when isUnknown => NotInFiles,
@@ -106,9 +114,7 @@ internal sealed class FailureModeText(Assessment assessment)
             (_, { Class: > FailureClass.ThirdParty and var domain, Verdict: OutageCertainty.Possible }) => "may share a "
                 + DisplayText.Describe(domain),
             (_, { Class: > FailureClass.ThirdParty and var domain }) => "one " + DisplayText.Describe(domain),
-            ({ Kind: ComponentKind.ThirdParty }, { Verdict: OutageCertainty.Certain }) => finding.Properties.ContainsKey(
-                Finding.NoRetriesProperty
-            )
+            ({ Kind: ComponentKind.ThirdParty }, { Verdict: OutageCertainty.Certain }) => HasNoRetries(finding)
                 ? "no retries or fallback"
                 : "no fallback",
             ({ Kind: ComponentKind.ThirdParty }, not null) => "third party",
@@ -137,7 +143,7 @@ internal sealed class FailureModeText(Assessment assessment)
         return advice?.Kind switch
         {
             _ when finding.Class == FailureClass.ThirdParty && row.Loss.Kind == LossKind.SignIn => "add a second provider",
-            FixKind.Fallback when finding.Properties.ContainsKey(Finding.NoRetriesProperty) => "add retries, a fallback",
+            FixKind.Fallback when HasNoRetries(finding) => "add retries, a fallback",
             _ when action.Length <= MaxCellLength => action,
             _ when finding.Class > FailureClass.ThirdParty => $"use a second {DisplayText.Describe(finding.Class.Value)}",
             FixKind.Replica when advice.MovesState => "share state, scale out",

@@ -69,7 +69,7 @@ internal sealed class PageTables(
                         + "A single point of failure is a minimal cut set of order one; the headline counts those that are certain and at least a warning. "
                         + "Each result is computed twice, with favorable and with unfavorable values for all unknowns: \"down\" holds in both, \"may be down\" only in the second.",
                     ["Assumed"],
-                    system.Assumptions.Select(assumption => new[] { assumption.Text })
+                    system.Assumptions.Select(assumption => new[] { assumption.Statement })
                 ),
                 CreateTable(
                     "Figures",

@@ -7,6 +7,17 @@ public static class FindingJson
     public static void Write(TextWriter output, IEnumerable<Finding> findings) =>
         JsonReports.Write(output, new() { ["findings"] = findings.ToJsonArray(JsonReports.ConvertModel) });
 
+    /// <summary>Writes one document with the members <c>findings</c> and <c>premises</c>.</summary>
+    public static void Write(TextWriter output, IEnumerable<Finding> findings, IEnumerable<Premise> premises) =>
+        JsonReports.Write(
+            output,
+            new()
+            {
+                ["findings"] = findings.ToJsonArray(JsonReports.ConvertModel),
+                ["premises"] = premises.ToJsonArray(JsonReports.ConvertModel),
+            }
+        );
+
     /// <summary>Writes only the findings that someone has accepted, here or in another scanner, ordered by expiry date.</summary>
     public static void WriteRisks(TextWriter output, IEnumerable<Finding> findings) =>
         Write(

@@ -1,4 +1,4 @@
-using Spof.Analysis.Findings;
+using Spof.Analysis.Premises;
 
 namespace Spof.Reporting;
 
@@ -58,14 +58,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             );
         }
 
-        if (target is not null)
-        {
-            WriteSection(
-                "Premises",
-                new PremiseFinder(assessment.System, target).FindAll(finding).SelectMany(DescribePremise),
-                wraps: false
-            );
-        }
+        new PremiseReport(output, assessment.System, screen).Write("Premises", PremiseFinder.List(assessment, finding));
 
         WriteSection("Unknown", finding.Unknowns.Select(DisplayText.Describe));
         WriteSection("Fix", [finding.Fix]);
@@ -89,26 +82,6 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         var certainty = evidence.IsGuess ? "  (inferred)" : "";
         var owner = DisplayText.FormatOwnerSuffix(ownership.FindByPosition(evidence.At));
         return $"{DisplayText.Describe(evidence.Layer), -8} {evidence.At}  {evidence.Text}{certainty}{owner}";
-    }
-
-    /// <summary>Describes a premise, with the entries of <c>spof.yml</c> that change it. A merged system has no such file.</summary>
-    private IEnumerable<string> DescribePremise(Premise premise)
-    {
-        yield return $"{DisplayText.Describe(premise.Basis), -9}  {premise.Statement}  {premise.At}".TrimEnd();
-        if (!assessment.System.Repositories.IsEmpty || premise.Basis == PremiseBasis.Confirmed)
-        {
-            yield break;
-        }
-
-        if (premise is { Basis: not PremiseBasis.Read, Confirmation: { } confirmation })
-        {
-            yield return $"  confirm  {confirmation}";
-        }
-
-        if (premise.Denial is { } denial)
-        {
-            yield return $"  deny     {denial}";
-        }
     }
 
     private void WriteOtherServices(ServiceMap services)

@@ -134,7 +134,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             lines.AddRange(WrappedText.Wrap("Fixable with spof fix: ", Phrases.FormatList(fixable) + ".", screen.Width));
         }
 
-        if (assessment.System.Assumptions.Count(assumption => assumption.Id == Assumption.ObservedId) is > 0 and var observed)
+        if (assessment.System.Assumptions.Count(assumption => assumption.Basis == PremiseBasis.Confirmed) is > 0 and var observed)
         {
             lines.AddRange(Wrap($"Observed by spof prove: {Phrases.FormatCount(observed, "dependency", "dependencies")}."));
         }
@@ -142,8 +142,8 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         // A guess must be visible where it may be the only reason that the gate passes.
         if (findings.All(f => f.Level < FindingLevel.Error))
         {
-            var guesses = assessment.System.Assumptions.Where(assumption => assumption.CanClearFindings());
-            lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Text, 400))));
+            var guesses = assessment.System.GuessedAssumptions;
+            lines.AddRange(guesses.SelectMany(guess => Wrap(SafeText.MakeSafe(guess.Statement, 400))));
         }
 
         var topFinding = fix?.Finding ?? findings.FirstOrDefault();

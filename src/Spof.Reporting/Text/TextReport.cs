@@ -277,7 +277,7 @@ public sealed class TextReport(
 
         foreach (var assumption in _system.Assumptions)
         {
-            output.WriteWrapped("assumed     ", assumption.Text);
+            output.WriteWrapped("assumed     ", assumption.Statement);
         }
     }
 }

@@ -37,23 +37,16 @@ internal static class ExplainCommand
             }
 
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var findings = FindingSearch.Find(assessment, id, source.GetFollowUpCommands(parsed));
+            var explanation = new Explanation(assessment, id, source.GetFollowUpCommands(parsed));
             if (source.Output.IsJson(parsed))
             {
-                FindingJson.Write(stdout, findings);
-                return (int)ExitCode.Passed;
+                explanation.WriteJson(stdout);
             }
-
-            // A service's own findings would scroll off the screen if those of its dependencies followed in full.
-            Finding[] findingsAboutNode = [.. findings.Where(f => f.NodeName == id)];
-            var detailed = findingsAboutNode.Length > 0 ? findingsAboutNode : findings;
-            foreach (var finding in detailed)
+            else
             {
-                new FindingReport(stdout, assessment, finding, source.Output.GetTerminalStyle(parsed)).Write();
-                stdout.WriteLine();
+                explanation.WriteText(stdout, source.Output.GetTerminalStyle(parsed));
             }
 
-            RelatedFindings.Write(stdout, id, [.. findings.Except(detailed)], source.GetFollowUpCommands(parsed));
             return (int)ExitCode.Passed;
         });
         return command;

@@ -29,6 +29,7 @@ internal static class SettingsReader
             "entryPoints",
             "nodes",
             "links",
+            "premises",
             "rules",
             "gate"
         );
@@ -60,6 +61,7 @@ internal static class SettingsReader
             EntryPoints = [.. GetListItems(root, "entryPoints").Select(ParseEntryPoint)],
             Nodes = [.. GetListItems(root, "nodes").Select(ParseNodeSetting)],
             Links = [.. GetListItems(root, "links").Select(ParseLinkSetting)],
+            Premises = [.. GetListItems(root, "premises").Select(ParsePremise)],
             Rules = ParseRuleSettings(root["rules"]),
             FailOnSeverity = GetEnum<FindingLevel>(gate, "failOn"),
             MinimumCoverage = GetNumber(gate, "coverage", 0, 100) ?? Assessment.DefaultMinimumCoverage,
@@ -68,6 +70,11 @@ internal static class SettingsReader
                 ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline)
                 : null,
         };
+        if (settings.Premises.Except(settings.Premises.DistinctBy(premise => premise.Statement)).FirstOrDefault() is { } repeated)
+        {
+            throw new SettingsException(repeated.At, "an earlier entry under 'premises' already confirms or denies this");
+        }
+
         var hasSlo = settings.EntryPoints.Any(e => (e.Target ?? e.ReadTarget ?? e.WriteTarget) is not null);
         if (settings.IsAvailabilityGateEnabled && !hasSlo)
         {
@@ -210,6 +217,17 @@ internal static class SettingsReader
                     $"capacity: max {node["max"]!.Text}, load {node["load"]!.Text} {unit}"
                 ),
             ],
+        };
+    }
+
+    private static PremiseSetting ParsePremise(YamlNode node)
+    {
+        ValidateKeys(node, "each of 'premises'", "confirm", "deny");
+        return (GetOptionalString(node, "confirm"), GetOptionalString(node, "deny")) switch
+        {
+            ({ } statement, null) => new(statement, IsTrue: true, node.At),
+            (null, { } statement) => new(statement, IsTrue: false, node.At),
+            _ => throw new SettingsException(node.At, "each of 'premises' must have either 'confirm' or 'deny'"),
         };
     }
 

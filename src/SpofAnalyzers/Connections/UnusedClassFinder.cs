@@ -12,6 +12,7 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
     private readonly Dictionary<INamedTypeSymbol, bool> _isUnusedByType = new(SymbolEqualityComparer.Default);
 
     private bool? _usesReflection;
+    private bool? _loadsTypesByName;
 
     /// <summary>True to also decide for the classes of libraries, and for those with an interface that no code scans for.</summary>
     public bool SearchesAllProjects { get; init; }
@@ -40,7 +41,9 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
             return null;
         }
 
-        var isUnused = _isUnusedByType.GetOrAdd(type, _ => IsUndiscoverableByFrameworks(type) && !IsReferenced(type));
+        var isUnused = _isUnusedByType.GetOrAdd(type, _ =>
+            IsUndiscoverableByFrameworks(type) && !IsReferenced(type) && !(SearchesAllProjects && LoadsTypesByName())
+        );
         return isUnused ? type.Name : null;
     }
 
@@ -71,6 +74,12 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
             ? contract.IsInNamespace("Microsoft.AspNetCore.Razor") || contract.IsInNamespace("Microsoft.AspNetCore.Components")
             : contract.DeclaringSyntaxReferences.IsEmpty;
     }
+
+    /// <summary>Returns true if the code calls <c>GetType</c> with a name, which a setting can supply.</summary>
+    private bool LoadsTypesByName() =>
+        _loadsTypesByName ??= AllTrees
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls("GetType"))
+            .Any(call => call.ArgumentList.Arguments.Count > 0);
 
     private bool UsesReflection() =>
         _usesReflection ??= AllTrees.Any(tree =>

@@ -16,13 +16,7 @@ internal static class ExternalEndpointSetup
         "With",
     ];
 
-    private static readonly string[] ApplicationTypeNames =
-    [
-        "WebApplication",
-        "IApplicationBuilder",
-        "IEndpointRouteBuilder",
-        "IHost",
-    ];
+    private static readonly string[] ApplicationTypeNames = [.. HostTypes.Pipelines, "IHost"];
 
     /// <summary>The assembly name prefixes of well-known libraries that map no health endpoint.</summary>
     private static readonly string[] KnownLibraryPrefixes =
@@ -68,13 +62,11 @@ internal static class ExternalEndpointSetup
         "Add",
     };
 
-    private static readonly string[] WebStartupTypeNames = ["WebApplication", "IApplicationBuilder", "IEndpointRouteBuilder"];
-
     public static bool ExistsInProject(FactContext context, CancellationToken cancellationToken)
     {
         foreach (var tree in context.Trees)
         {
-            if (!WebStartupTypeNames.Any(FileWordFilter.Get(tree, cancellationToken).MayMention))
+            if (!HostTypes.Pipelines.Any(FileWordFilter.Get(tree, cancellationToken).MayMention))
             {
                 continue;
             }

@@ -14,13 +14,13 @@ internal sealed class HttpMentions
     /// <summary>Substrings that a relevant file must contain. Searching the text is cheaper than visiting the tokens.</summary>
     private static readonly string[] PrefilterSubstrings = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
 
-    private static readonly HashSet<string> RegistrationNames = new(StringComparer.Ordinal)
-    {
+    public static readonly string[] RegistrationNames =
+    [
         "AddHttpClient",
         "AddRefitClient",
         "AddRefitGeneratedClient",
         "AddGrpcClient",
-    };
+    ];
 
     private static readonly HashSet<string> ConstructionNames = new(StringComparer.Ordinal)
     {

@@ -4,19 +4,12 @@ namespace SpofAnalyzers.Search;
 internal static class CodePhase
 {
     /// <summary>An extension method of one of these types runs while the host is built.</summary>
-    private static readonly HashSet<string> HostTypes = new(StringComparer.Ordinal)
-    {
-        "IServiceCollection",
-        "IHostApplicationBuilder",
-        "HostApplicationBuilder",
-        "WebApplicationBuilder",
-        "IHostBuilder",
-        "IWebHostBuilder",
-        "WebApplication",
+    private static readonly HashSet<string> StartupReceiverTypes =
+    [
+        .. HostTypes.Builders,
+        .. HostTypes.Hosts,
         "IApplicationBuilder",
-        "IHost",
-        "IWebHost",
-    };
+    ];
 
     /// <summary>
     /// Returns <see cref="UsePhase.Startup"/> or <see cref="UsePhase.Background"/> if every call path proves it. Otherwise
@@ -115,7 +108,7 @@ internal static class CodePhase
 
     /// <summary>The simple names for which <see cref="IsSetupType"/> returns true.</summary>
     public static IReadOnlyCollection<string> SetupTypeNames { get; } =
-    [.. HostTypes, "IEndpointRouteBuilder", "ModelBuilder", "IMvcBuilder", "ContainerBuilder"];
+    [.. StartupReceiverTypes, "IEndpointRouteBuilder", "ModelBuilder", "IMvcBuilder", "ContainerBuilder"];
 
     /// <summary>Returns the phase if the enclosing code alone determines it, or null if it depends on the callers.</summary>
     private static UsePhase? GetPhaseFromLocation(IOperation site, FactContext context, CancellationToken cancellationToken)
@@ -143,7 +136,9 @@ internal static class CodePhase
         member switch
         {
             IMethodSymbol { MethodKind: MethodKind.StaticConstructor } or IMethodSymbol { Name: "<Main>$" or "Main" } => true,
-            IMethodSymbol method when method.GetReceiverParameter() is { } receiver => HostTypes.Contains(receiver.Type.Name),
+            IMethodSymbol method when method.GetReceiverParameter() is { } receiver => StartupReceiverTypes.Contains(
+                receiver.Type.Name
+            ),
             IMethodSymbol { Name: "ConfigureServices" or "Configure" } => member.ContainingType.Name.StartsWith(
                 "Startup",
                 StringComparison.Ordinal

@@ -13,12 +13,7 @@ internal sealed class SetupPaths(FactContext context, CancellationToken cancella
     /// <summary>The simple names of the types that are used to set up a host, a container or a connection.</summary>
     private static readonly string[] SetupTypeNames =
     [
-        "IServiceCollection",
-        "IHostApplicationBuilder",
-        "HostApplicationBuilder",
-        "WebApplicationBuilder",
-        "IHostBuilder",
-        "IWebHostBuilder",
+        .. HostTypes.Builders,
         "IHttpClientBuilder",
         "DbContextOptionsBuilder",
         "IMvcBuilder",

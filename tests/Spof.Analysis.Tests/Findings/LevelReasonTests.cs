@@ -100,7 +100,7 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web")
             .Analyze()
             .Findings.First(f => f.RuleId == "SPOF7001");
-        Assert.Equal((FindingLevel.Note, "the outage depends on an unknown value"), (finding.Level, finding.LevelReasons[1]));
+        Assert.Equal((FindingLevel.Note, "a premise is unknown"), (finding.Level, finding.LevelReasons[1]));
     }
 
     [Theory]

@@ -66,7 +66,7 @@ public sealed class SeverityPolicyTests
 
     [Fact]
     public void An_outage_with_an_unknown_premise_is_a_note() =>
-        AssertNote("a premise takes several guesses", Outage with { Basis = PremiseBasis.Unknown });
+        AssertNote("a premise is unknown", Outage with { Basis = PremiseBasis.Unknown });
 
     [Fact]
     public void An_outage_without_a_known_entry_point_is_a_note() =>
@@ -75,9 +75,9 @@ public sealed class SeverityPolicyTests
     [Fact]
     public void A_guessed_tier_is_stated_as_a_guess()
     {
-        var backup = Web with { Name = "backup", Tier = 3, IsTierGuessed = true };
+        var backup = Web with { Name = "backup", Tier = 3, TierBasis = PremiseBasis.Guessed };
 
-        AssertNote("'backup' has tier 3, which is guessed from its name", Outage with { EntryPoint = backup });
+        AssertNote("'backup' has tier 3, which is guessed", Outage with { EntryPoint = backup });
     }
 
     [Theory]

@@ -151,7 +151,7 @@ internal static class FullAssessment
                 [
                     new SettingRemark(new SourcePosition("spof.yml", 4, 5), "'nodes' match 'x' matches nothing", IsError: true),
                 ],
-                Assumptions = [new Assumption("ingress-controller", "The ingress controller is redundant.")],
+                Assumptions = [new(PremiseKind.Redundancy, "The ingress controller is redundant.", PremiseBasis.Unknown)],
                 Projects =
                 [
                     new CodeProject

@@ -109,6 +109,36 @@ public sealed class FindingIdentityTests
                 );
     }
 
+    [Theory]
+    [InlineData(
+        """partial class Audit { public override int SavedChanges(SaveChangesCompletedEventData data, int result) => new HttpClient().GetStringAsync("https://api.stripe.com").Result.Length; }""",
+        false
+    )]
+    [InlineData(
+        """partial class Store { protected override void OnConfiguring(DbContextOptionsBuilder options) => SavingChanges += (_, _) => new HttpClient().GetStringAsync("https://api.adyen.com").Wait(); }""",
+        false
+    )]
+    [InlineData("""class Unused { public Task Send() => new HttpClient().GetStringAsync("https://api.adyen.com"); }""", true)]
+    public async Task A_new_call_while_saving_passes_only_in_unused_code(string addition, bool passes)
+    {
+        const string Setup =
+            """builder.Services.AddDbContext<Store>(o => o.UseNpgsql(builder.Configuration["Db"]).AddInterceptors(new Audit()));""";
+        const string Routes = """
+            app.MapPost("/", (Store store) => store.SaveChanges());
+            app.MapGet("/balance", () => new HttpClient().GetStringAsync("https://api.stripe.com"));
+            """;
+        const string Types =
+            "partial class Store(DbContextOptions<Store> options) : DbContext(options); partial class Audit : SaveChangesInterceptor;";
+
+        Assert.Equal(passes, await EvaluateAsync(Create(""), Create(addition)) == GateOutcome.Passed);
+
+        static SmallSystem Create(string addition) =>
+            new SmallSystem()
+                .Deploy("desk", 2)
+                .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Diagnostics")
+                .AddProgram("desk", Setup, Routes, Types + addition, "Npgsql.EntityFrameworkCore.PostgreSQL");
+    }
+
     private static async Task<GateOutcome> EvaluateAsync(SmallSystem before, SmallSystem after)
     {
         var compared = BaselineComparison.Compare(await after.ScanAsync(), BaselineBuilder.Build(await before.ScanAsync()));

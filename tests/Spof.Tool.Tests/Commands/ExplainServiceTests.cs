@@ -18,12 +18,12 @@ public sealed partial class ExplainServiceTests
     }
 
     [Fact]
-    public async Task A_database_has_no_list_of_other_findings()
+    public async Task A_database_lists_the_findings_about_its_clients()
     {
         var (_, text, _) = await ShopFixture.RunAsync("explain", "orders-db", Sample);
 
         Assert.Matches(GetComponentLineRegex(), text);
-        Assert.DoesNotContain("Other findings", text, StringComparison.Ordinal);
+        Assert.Matches("(?s)Other findings that affect orders-db.*SPOF2003", text);
     }
 
     [GeneratedRegex(@"^Component +(\S+)", RegexOptions.Multiline)]

@@ -8,7 +8,9 @@ public sealed class DesignDecisionTests
     {
         var assessment = await new SmallSystem().Deploy("desk", 1).ScanAsync();
 
-        Assert.Contains(assessment.System.Assumptions, assumption => assumption.Id == "cluster-by-platform");
+        Assert.Contains(assessment.System.Assumptions, assumption =>
+            assumption.Statement.StartsWith("Cluster DNS", StringComparison.Ordinal)
+        );
         Assert.All(assessment.Findings, finding => Assert.Equal("desk", finding.NodeName));
     }
 

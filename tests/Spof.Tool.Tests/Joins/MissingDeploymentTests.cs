@@ -99,7 +99,7 @@ public sealed class MissingDeploymentTests
             .Deploy("desk", 2, SmallSystem.FormatVariable("ASPNETCORE_ENVIRONMENT", environment))
             .ScanAsync();
 
-        Assert.Equal(isAssumed, assessment.System.Assumptions.Any(assumption => assumption.CanClearFindings()));
+        Assert.Equal(isAssumed, assessment.System.GuessedAssumptions.Any());
     }
 
     [Theory]

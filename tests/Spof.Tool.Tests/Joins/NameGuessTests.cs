@@ -38,7 +38,7 @@ public sealed class NameGuessTests
         var (code, text, _) = await ShopFixture.RunAsync("scan", folder.Root);
 
         Assert.Equal(exitCode, code);
-        Assert.Equal(exitCode == 0, text.Contains("Assumed from the name not to serve users", StringComparison.Ordinal));
+        Assert.Equal(exitCode == 0, text.Contains("Assumed not to serve users", StringComparison.Ordinal));
     }
 
     [Theory]
@@ -71,7 +71,7 @@ public sealed class NameGuessTests
         var (code, text, _) = await ShopFixture.RunAsync("scan", folder.Root, "--since", "HEAD");
 
         Assert.Equal(0, code);
-        Assert.Contains("Assumed from the name", text, StringComparison.Ordinal);
+        Assert.Contains("Assumed not to serve users", text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class NameGuessTests
             .Deploy("desk", 2)
             .ScanAsync();
 
-        Assert.Equal(isListed, assessment.System.Assumptions.Any(assumption => assumption.Id == Assumption.GuessedToolId));
+        Assert.Equal(isListed, assessment.System.Assumptions.Any(assumption => assumption.Kind == PremiseKind.Program));
         Assert.Equal(!isListed, assessment.System.UnjoinedPrograms.Any());
     }
 

@@ -1,6 +1,6 @@
 using Spof.Analysis;
 using Spof.Analysis.Changes;
-using Spof.Analysis.Findings;
+using Spof.Analysis.Premises;
 using Spof.Model;
 
 namespace Spof.Tool.Tests.Joins;
@@ -69,7 +69,7 @@ public sealed class PremiseTests
         var assessment = await CreateChart(1, 3).ScanAsync();
         var finding = assessment.Findings.First(f => f.Condition is not null);
 
-        var premises = new PremiseFinder(assessment.System, assessment.System.AnalyzedTargets.Single()).FindAll(finding);
+        var premises = PremiseFinder.List(assessment, finding);
 
         var guess = Assert.Single(premises, premise => premise.Basis == PremiseBasis.Guessed);
         Assert.Equal((finding.Condition, "targets"), (guess.Statement, guess.Denial!.Section));
@@ -210,7 +210,86 @@ public sealed class PremiseTests
         Assert.Equal(3, target.Components.Single(c => c is { Name: "desk", Kind: ComponentKind.Workload }).Instances.Min);
     }
 
-    private static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
+    [Theory]
+    [InlineData("jq . vars.json > ci.auto.tfvars.json", 2)]
+    [InlineData("jq . vars.json > summary.json", 1)]
+    public async Task A_generated_variable_file_replaces_the_default_environment(string command, int instances)
+    {
+        const string Module = """
+            provider "azurerm" {}
+            variable "environment" { default = "development" }
+            resource "azurerm_redis_cache" "cache" { sku_name = var.environment == "development" ? "Basic" : "Standard" }
+            """;
+        var workflow =
+            $"on: push\njobs: {{ apply: {{ environment: production, steps: [{{ run: {command} }}, {{ run: terraform apply }}] }} }}";
+        var system = new SmallSystem().AddFile("main.tf", Module).AddFile(".github/workflows/apply.yml", workflow);
+
+        var target = (await system.ScanAsync()).System.AnalyzedTargets.Single();
+
+        Assert.Equal(instances, Assert.Single(target.Components).Instances.Min);
+    }
+
+    [Theory]
+    [InlineData("site.outputs.name", 1)]
+    [InlineData("'admin'", 2)]
+    public async Task A_missing_module_that_configures_an_app_is_no_second_app(string name, int count)
+    {
+        var template = $$"""
+            module site 'br/acme:app-service:v1' = { name: 'site', params: { appName: 'desk' } }
+            module other 'br/acme:webapp:v1' = { name: 'other', params: { appName: {{name}}, appSettings: { Stock__Url: 'https://stock.acme.io' } } }
+            """;
+
+        var target = (await new SmallSystem().AddFile("main.bicep", template).ScanAsync()).System.AnalyzedTargets.Single();
+
+        Assert.Equal(count, target.Components.Count(c => !c.IsExternal));
+        Assert.Contains(target.Dependencies, call => call.Targets is ["host:stock.acme.io"]);
+    }
+
+    [Theory]
+    [InlineData("mail-qa.vendor.io", true)]
+    [InlineData("mail.vendor.dev", false)]
+    public async Task A_default_host_of_another_environment_is_a_guess(string host, bool isConditional)
+    {
+        const string Setup =
+            """builder.Services.AddHttpClient<Mail>(http => http.BaseAddress = new(builder.Configuration["Mail"]));""";
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .AddProgram("desk", Setup, SmallSystemParts.MailRoute, SmallSystemParts.MailClient)
+            .AddFile("desk/appsettings.json", $$"""{ "Mail": "https://{{host}}" }""");
+
+        var row = Assert.Single((await system.ScanAsync()).FailureModes.Rows, row => row.Name == host);
+
+        Assert.Equal(isConditional, row.Condition is not null);
+    }
+
+    [Fact]
+    public async Task A_context_that_only_migrates_beside_the_one_of_the_routes_gives_a_note()
+    {
+        const string Setup = """
+            builder.Services.AddDbContext<Store>(options => options.UseNpgsql(builder.Configuration["Store"]));
+            builder.Services.AddDbContext<Schema>(options => options.UseNpgsql(builder.Configuration["Schema"]));
+            """;
+        const string Routes = """
+            app.Services.CreateScope().ServiceProvider.GetRequiredService<Schema>().Database.Migrate();
+            app.MapPost("/", (Store store) => store.SaveChangesAsync());
+            """;
+        const string Types = """
+            class Store(DbContextOptions<Store> options) : DbContext(options);
+            class Schema(DbContextOptions<Schema> options) : DbContext(options);
+            """;
+        var system = new SmallSystem()
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore")
+            .AddProgram("desk", Setup, Routes, Types, "Npgsql.EntityFrameworkCore.PostgreSQL");
+
+        var findings = (await system.ScanAsync()).Findings.Where(f => f.RuleId == "SPOF2003");
+
+        Assert.Equal(
+            [("Store", FindingLevel.Warning), ("Schema", FindingLevel.Note)],
+            findings.Select(f => (f.NodeName, f.Level))
+        );
+    }
+
+    internal static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
         new SmallSystem()
             .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")
             .AddFile("chart/values.yaml", $"replicas: {defaultReplicas}")

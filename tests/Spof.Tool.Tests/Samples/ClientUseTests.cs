@@ -114,6 +114,6 @@ public sealed class ClientUseTests
             """
         );
         Assert.DoesNotContain(assessment.Findings, f => f.RuleId == "SPOF3001");
-        Assert.Contains(assessment.System.Assumptions, a => a.Text.Contains("SPOF3001 (1)", StringComparison.Ordinal));
+        Assert.Contains(assessment.System.Assumptions, a => a.Statement.Contains("SPOF3001 (1)", StringComparison.Ordinal));
     }
 }

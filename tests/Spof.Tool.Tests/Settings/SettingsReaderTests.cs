@@ -125,7 +125,7 @@ public sealed class SettingsReaderTests
     [InlineData("links: [{ from: a, to: b, strength: weak }]", "spof.yml:1: 'strength' must be one of hard, soft, none")]
     [InlineData(
         "- system: shop",
-        "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, targets, programs, addresses, entryPoints, nodes, links, rules, gate"
+        "spof.yml:1: the file must be a mapping with the keys version, system, owner, inputs, targets, programs, addresses, entryPoints, nodes, links, premises, rules, gate"
     )]
     [InlineData("system: a\n---\nsystem: b", "spof.yml:3: the file must contain only one YAML document")]
     [InlineData("rules: { SPOF7001: error }", "spof.yml:1: 'SPOF7001' must be a mapping with the key level")]

@@ -3,10 +3,11 @@ using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
 
-/// <summary>Adds possible calls from EF Core to the interceptors of a program. It is unknown which context has which.</summary>
+/// <summary>Adds the calls from EF Core to the interceptors of a program. With several contexts, it is unknown which has which.</summary>
 internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
 {
     private readonly CallbackNodes _nodes = new(graph);
+    private readonly Dictionary<string, CallbackNodes> _nodesBySaveMethod = [];
 
     /// <summary>The intercepted connection. It adds no dependency, because the intercepted call already requires its server.</summary>
     private readonly ClientConnection _connection = new([]) { TargetResolver = () => [] };
@@ -15,6 +16,21 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
         field ??= [
             .. graph.Types.SourceTypes.Where(type => type.IsConcrete && (InterceptsSaving(type) || InterceptsQueries(type))),
         ];
+
+    /// <summary>The type of each argument of <c>AddInterceptors</c>.</summary>
+    private List<(ITypeSymbol? Type, bool IsConditional)> Registrations =>
+        field ??= [
+            .. from call in graph.Program.GetInvocations("AddInterceptors")
+            from argument in call.ArgumentList.Arguments
+            select (
+                graph.Program.GetModel(call.SyntaxTree).GetTypeInfo(argument.Expression).Type,
+                RegistrationConditions.IsConditional(call)
+            ),
+        ];
+
+    /// <summary>The interceptors that the only context always has.</summary>
+    private List<ClosedType> CertainInterceptors =>
+        field ??= Interceptors.FindAll(type => IsAlwaysRegistered(type) && HasOneContext());
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
@@ -30,7 +46,12 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
             scope
                 .WithCallbackMode()
                 .WithMaxStrength(CallDependencyStrength.Unknown, "an interceptor of EF Core may call it")
-                .AddEdge(GetNode(interceptor));
+                .AddEdge(GetNode(_nodes, interceptor, _ => true));
+        }
+
+        foreach (var interceptor in CertainInterceptors.Where(type => isSave && InterceptsSaving(type)))
+        {
+            scope.WithCallbackMode().AddEdge(GetSaveNode(interceptor, call.Name));
         }
 
         return null;
@@ -46,12 +67,31 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
         )
             is not null;
 
+    private bool IsAlwaysRegistered(ClosedType type) =>
+        Registrations.Exists(argument =>
+            !argument.IsConditional && CrossCompilationSymbolComparer.Instance.Equals(argument.Type, type.Symbol)
+        );
+
+    private bool HasOneContext() =>
+        graph.Types.SourceTypes.Count(type => type.IsConcrete && type.FindLibraryType("DbContext") is not null) == 1;
+
+    /// <summary>Returns the calls of a successful save. EF Core calls either the synchronous or the asynchronous methods.</summary>
+    private CallNode GetSaveNode(ClosedType interceptor, string saveMethod)
+    {
+        string[] names = [saveMethod.Replace("Save", "Saving"), saveMethod.Replace("Save", "Saved")];
+        _nodesBySaveMethod.TryAdd(saveMethod, new(graph));
+        return GetNode(_nodesBySaveMethod[saveMethod], interceptor, names.Contains);
+    }
+
     private Value CreateArgument(ClosedType? type) =>
         type is not null && type.Symbol.IsInNamespace("System.Data.Common") ? _connection.GetClient(type) : Value.Unknown;
 
-    private CallNode GetNode(ClosedType interceptor) => _nodes.GetOrAdd(interceptor, (instance, scope) =>
+    private CallNode GetNode(CallbackNodes nodes, ClosedType interceptor, Predicate<string> isCalled) =>
+        nodes.GetOrAdd(interceptor, (instance, scope) =>
         {
-            foreach (var method in HandlerInvoker.GetPublicMethods(interceptor))
+            foreach (
+                var method in HandlerInvoker.GetPublicMethods(interceptor).Where(candidate => isCalled(candidate.Method.Name))
+            )
             {
                 scope.CallMethod(instance, method, (_, type) => CreateArgument(type));
             }

@@ -10,7 +10,6 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
 
     private const string ControllerSuffix = "Controller";
 
-    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch", "Head", "Options"];
     private static readonly Regex RouteTokenPattern = new(@"\[(controller|action|area)\]", RegexOptions.IgnoreCase);
     private static readonly Regex WordBoundary = new("(?<=[a-z])(?=[A-Z])");
 
@@ -103,15 +102,15 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
                 .Select(argument => argument.Value.AsString?.ToUpperInvariant() ?? AnyHttpMethod);
         }
 
-        return HttpMethods
-            .Where(method => attribute.IsOrDerivesFrom("Http" + method))
+        return HttpVerbs
+            .All.Where(method => attribute.IsOrDerivesFrom("Http" + method))
             .Select(method => method.ToUpperInvariant());
     }
 
     private static bool IsRouteAttribute(AttributeData attribute) =>
         attribute.IsOrDerivesFrom("Route")
         || attribute.IsOrDerivesFrom("AcceptVerbs")
-        || Array.Exists(HttpMethods, method => attribute.IsOrDerivesFrom("Http" + method));
+        || Array.Exists(HttpVerbs.All, method => attribute.IsOrDerivesFrom("Http" + method));
 
     private IEnumerable<ProgramEntryPoint> CreateEntries(ClosedType type, ClosedMethod action, EvaluatedCall? mapping)
     {

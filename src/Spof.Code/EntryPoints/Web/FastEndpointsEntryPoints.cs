@@ -12,7 +12,7 @@ internal static class FastEndpointsEntryPoints
         "EndpointWithMapper",
         "EndpointWithMapping",
     ];
-    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch", "Head"];
+    private static readonly string[] HttpMethods = [.. HttpVerbs.Common, "Head"];
 
     public static List<ProgramEntryPoint> Find(WebApplicationModel web)
     {

@@ -9,12 +9,10 @@ internal static class MinimalApiEntryPoints
     private const string AnyPath = "{**path}";
     private const string AnyHttpMethod = "ANY";
 
-    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch"];
-
     public static IEnumerable<ProgramEntryPoint> Find(WebApplicationModel web)
     {
         var mappings = web.Graph.Log.Find([
-            .. HttpMethods.Select(method => "Map" + method),
+            .. HttpVerbs.Common.Select(method => "Map" + method),
             "MapMethods",
             "Map",
             "MapFallback",
@@ -58,7 +56,7 @@ internal static class MinimalApiEntryPoints
             return methods.Select(method => method.Value.AsString!.ToUpperInvariant());
         }
 
-        return [Array.Find(HttpMethods, method => mapping.Name == "Map" + method)?.ToUpperInvariant() ?? AnyHttpMethod];
+        return [Array.Find(HttpVerbs.Common, method => mapping.Name == "Map" + method)?.ToUpperInvariant() ?? AnyHttpMethod];
     }
 
     private static IEnumerable<(string Template, Condition Condition)> GetPaths(EvaluatedCall mapping, CallGraph graph)

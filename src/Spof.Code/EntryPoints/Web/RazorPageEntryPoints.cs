@@ -10,8 +10,6 @@ internal static class RazorPageEntryPoints
     private const string PagesFolder = "/Pages/";
     private const string AreasFolder = "/Areas/";
 
-    private static readonly string[] HttpMethods = ["Get", "Post", "Put", "Delete", "Patch"];
-
     public static List<ProgramEntryPoint> Find(WebApplicationModel web, RazorViewRenderer views)
     {
         if (web.GetMappings("MapRazorPages", "UseMvc", "MapFallbackToPage") is not [var mapping, ..])
@@ -156,7 +154,9 @@ internal static class RazorPageEntryPoints
         {
             // A handler is named On{HTTP method}{handler name}, such as OnPostRemove.
             var name = RouteNames.RemoveSuffix(method.Method.Name, "Async");
-            var httpMethod = Array.Find(HttpMethods, candidate => name.StartsWith("On" + candidate, StringComparison.Ordinal));
+            var httpMethod = Array.Find(HttpVerbs.Common, candidate =>
+                name.StartsWith("On" + candidate, StringComparison.Ordinal)
+            );
             if (httpMethod is not null)
             {
                 var handlerName = name.Substring("On".Length + httpMethod.Length);

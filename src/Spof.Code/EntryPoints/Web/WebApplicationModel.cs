@@ -1,3 +1,4 @@
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code.EntryPoints;
@@ -5,13 +6,6 @@ namespace Spof.Code.EntryPoints;
 /// <summary>Represents the ASP.NET Core configuration from the startup code, shared by the route finders.</summary>
 internal sealed class WebApplicationModel
 {
-    private static readonly HashSet<string> ApplicationBuilderTypeNames =
-    [
-        "WebApplication",
-        "IApplicationBuilder",
-        "IEndpointRouteBuilder",
-    ];
-
     private readonly ILookup<EvaluatedCall, EvaluatedCall> _conventions;
     private readonly string _pathBase;
     private readonly bool _hasUnknownMappings;
@@ -114,7 +108,7 @@ internal sealed class WebApplicationModel
 
     private static bool IsUnmodeledSetupCall(EvaluatedCall call) =>
         call is { Kind: CallKind.Method, ReceiverType.Name: var receiver }
-        && ApplicationBuilderTypeNames.Contains(receiver)
+        && HostTypes.Pipelines.Contains(receiver)
         && call.DeclaringType?.Symbol.ContainingAssembly?.Name.StartsWith("Microsoft.", StringComparison.Ordinal) != true
         && call.DeclaringType is not { IsSystem: true };
 }

@@ -9,6 +9,16 @@ namespace Spof.Code.EntryPoints;
 /// </summary>
 internal static class HostedServiceEntryPoints
 {
+    private static readonly string[] DequeueMethodNames =
+    [
+        "ReadAsync",
+        "ReadAllAsync",
+        "TryRead",
+        "Take",
+        "TryTake",
+        "GetConsumingEnumerable",
+        "TryDequeue",
+    ];
     private static readonly string[] StartMethodNames = ["StartingAsync", "StartAsync", "StartedAsync"];
 
     public static List<ProgramEntryPoint> Find(CallGraph graph, ProgramEntryPoint? startup)
@@ -90,11 +100,21 @@ internal static class HostedServiceEntryPoints
         HandlerInvoker.CallWithInjection(service, host, StartMethodNames);
         var scope = host.Graph.CreateScope(type.Symbol.GetSyntax());
         var isBackgroundService = type.FindLibraryType("BackgroundService") is not null;
+        host.Graph.Log.ObservedNames.UnionWith(DequeueMethodNames);
+        var earlierReadCount = CountQueueReads(host.Graph);
         HandlerInvoker.CallWithInjection(service, scope, isBackgroundService ? ["ExecuteAsync"] : StartMethodNames);
         return new(EntryKind.Background, "background " + type.Name, scope)
         {
             Condition = host.Condition,
             IsHostedServiceStart = !isBackgroundService,
+
+            // A service that polls runs again, but an item that it takes from a queue in memory is gone.
+            IsRepeated = CountQueueReads(host.Graph) == earlierReadCount,
         };
     }
+
+    private static int CountQueueReads(CallGraph graph) =>
+        graph
+            .Log.Find(DequeueMethodNames)
+            .Count(call => call.ReceiverType?.Name is "ChannelReader" or "BlockingCollection" or "ConcurrentQueue");
 }

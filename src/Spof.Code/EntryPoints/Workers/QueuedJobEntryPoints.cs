@@ -11,8 +11,6 @@ namespace Spof.Code.EntryPoints;
 /// </summary>
 internal static class QueuedJobEntryPoints
 {
-    public static string[] EnqueueMethodNames { get; } = ["Enqueue", "Schedule", "AddOrUpdate", "ContinueJobWith"];
-
     /// <summary>Returns the jobs that the evaluated code queues, including those that other jobs queue.</summary>
     public static List<ProgramEntryPoint> Find(CallGraph graph)
     {
@@ -48,7 +46,7 @@ internal static class QueuedJobEntryPoints
         return [.. entries.Values];
 
         List<EvaluatedCall> FindNewEnqueueCalls() =>
-            graph.Log.Find(EnqueueMethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJobEnqueueCall).ToList();
+            graph.Log.Find(ClientIntrinsics.EnqueueMethodNames).Where(seen.Add).Where(ClientIntrinsics.IsJobEnqueueCall).ToList();
     }
 
     /// <summary>Hangfire retries a job ten times, unless a filter on the job or on all jobs sets no attempts.</summary>

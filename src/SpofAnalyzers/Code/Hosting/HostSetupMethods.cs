@@ -9,31 +9,13 @@ internal sealed class HostSetupMethods
 {
     private static readonly string[] StartupCodeIdentifiers =
     [
-        "IServiceCollection",
-        "IHostApplicationBuilder",
-        "WebApplicationBuilder",
-        "HostApplicationBuilder",
-        "IHostBuilder",
-        "IWebHostBuilder",
+        .. HostTypes.Builders,
         "CreateBuilder",
         "CreateDefaultBuilder",
         "CreateApplicationBuilder",
     ];
 
     private static readonly string[] SetupVerbs = ["Add", "Use", "Configure", "Register", "Setup", "With"];
-
-    /// <summary>The receiver types through which a library's setup method can register any service.</summary>
-    private static readonly string[] HostBuilderTypeNames =
-    [
-        "IServiceCollection",
-        "IHostApplicationBuilder",
-        "WebApplicationBuilder",
-        "HostApplicationBuilder",
-        "IHostBuilder",
-        "IWebHostBuilder",
-        "ConfigureHostBuilder",
-        "ConfigureWebHostBuilder",
-    ];
 
     private readonly FactContext _context;
     private readonly object _gate = new();
@@ -190,7 +172,7 @@ internal sealed class HostSetupMethods
                     case IInvalidOperation invalid when !DevelopmentOnlyCode.IsDevelopmentOnly(invalid):
                         var model = _context.GetSemanticModel(tree);
                         var receiverType = UnboundCalls.GetReceiverTypeOfUnknownCall(call, model, cancellationToken);
-                        if (receiverType is not null && HostBuilderTypeNames.Contains(receiverType.Name))
+                        if (receiverType is not null && HostTypes.Builders.Contains(receiverType.Name))
                         {
                             _unboundMethodNames.Add(SyntaxNameIndex.GetSimpleName(call)!);
                         }

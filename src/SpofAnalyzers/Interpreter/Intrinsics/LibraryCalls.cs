@@ -31,7 +31,7 @@ internal static class LibraryCalls
         "IConfigurationBuilder",
     ];
 
-    private static readonly HashSet<string> HostTypeNames = ["IHost", "IWebHost", "WebApplication", "IHostBuilder"];
+    private static readonly HashSet<string> HostTypeNames = [.. HostTypes.Hosts, "IHostBuilder"];
 
     /// <summary>Returns true for a call that runs the host.</summary>
     public static bool IsHostStart(EvaluatedCall call) =>

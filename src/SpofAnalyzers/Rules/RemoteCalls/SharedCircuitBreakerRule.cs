@@ -20,8 +20,7 @@ internal sealed class SharedCircuitBreakerRule() : OperationRule(Rule)
         "An open circuit breaker rejects all requests that pass through it, including those to healthy hosts."
     );
 
-    public override IReadOnlyList<string> CalledMethodNames =>
-        ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient", "AddGrpcClient"];
+    public override IReadOnlyList<string> CalledMethodNames => HttpMentions.RegistrationNames;
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {

@@ -1,4 +1,4 @@
-namespace Spof.Analysis.Findings;
+namespace Spof.Analysis.Premises;
 
 /// <summary>
 /// Compares the analyzed deployments with the others that may be production. A guess about production does no harm where they agree.

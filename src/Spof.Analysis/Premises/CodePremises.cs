@@ -1,0 +1,159 @@
+using Spof.Analysis.Findings;
+using Spof.Shared;
+
+namespace Spof.Analysis.Premises;
+
+/// <summary>Lists the premises of code findings: that nothing protects the code, and that production runs it.</summary>
+internal sealed class CodePremises(SystemModel system)
+{
+    private readonly ILookup<string, CodeProject> _projects = system.Projects.ToLookup(project => project.Id);
+
+    /// <summary>Removes the code findings and the state whose premises the user denies, so that they also block no fix.</summary>
+    public static SystemModel RemoveDenied(SystemModel system)
+    {
+        var programs = system.AnalyzedTargets.SelectMany(target => target.Programs);
+        if (system.PremiseSettings.IsEmpty && programs.All(program => program.DeniedDependencies.IsEmpty))
+        {
+            return system;
+        }
+
+        var answers = new PremiseAnswers(system.PremiseSettings);
+        var premises = new CodePremises(system);
+        var witnesses = new CodeWitnesses(system);
+        var deniedStates = system
+            .CodeFindings.Where(f => IsAboutState(f) && IsDenied(f))
+            .Select(f => f.Evidence[0].At)
+            .ToHashSet();
+        var remaining = system with
+        {
+            CodeFindings = system.CodeFindings.RemoveAll(IsDenied),
+            Projects = [.. system.Projects.Select(project => project with { State = project.State.RemoveAll(IsDeniedState) })],
+            ProgramDeployments = [.. system.ProgramDeployments.Select(RemoveDeniedFindings)],
+        };
+        return remaining with { PremiseSettings = answers.Unused };
+
+        bool IsDenied(CodeFinding finding) =>
+            premises.FindAll(finding, witnesses.Find(finding)).Any(answers.IsDenied) || witnesses.IsDependencyDenied(finding);
+
+        bool IsDeniedState(StateHolder state) =>
+            answers.IsDenied(CreateBlocker(state).Premise!) || state.Evidence.Take(1).Any(step => deniedStates.Contains(step.At));
+
+        ProgramDeployment RemoveDeniedFindings(ProgramDeployment program) =>
+            program with
+            {
+                Findings = program.Findings.RemoveAll(configured => IsDenied(configured.Deferred.Finding)),
+            };
+    }
+
+    /// <summary>Returns true for a finding about data or a timer that each instance has to itself.</summary>
+    public static bool IsAboutState(CodeFinding finding) =>
+        finding.RuleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
+        || RuleIds.IsStateRule(finding.RuleId);
+
+    public static ScaleOutBlocker CreateBlocker(StateHolder state) =>
+        AddPremise(new(state.Name) { At = state.Evidence.FirstOrDefault()?.At }, state.Name);
+
+    /// <summary>Describes what a second instance would not share, according to a finding about state.</summary>
+    public ScaleOutBlocker CreateBlocker(CodeFinding finding)
+    {
+        var at = finding.Evidence.FirstOrDefault()?.At;
+        var type = new NodeId(finding.NodeId).Name;
+        var states = _projects[finding.ProjectId].SelectMany(project => project.State).ToList();
+        ScaleOutBlocker blocker = finding.RuleId switch
+        {
+            RuleIds.LocalDatabaseFile => new("the database file"),
+            RuleIds.InMemoryDatabase => new("the in-memory database"),
+            RuleIds.InMemoryTransport => new("the in-memory transport"),
+            RuleIds.InMemorySession => new("the in-memory cache"),
+            RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
+            RuleIds.MissingBackplane => new("the SignalR messages"),
+            RuleIds.CriticalState when finding.Properties.HoldsConnections => new($"the messages of {type}"),
+            RuleIds.JobWithoutLeader => new(type, IsTimer: true),
+            RuleIds.LocalFileStorage => new("the local files"),
+            _ when finding.Properties.LostContent is { } content => new($"the {content}"),
+            _ => new(states.Find(state => state.Evidence.Any(step => step.At == at))?.Name ?? type),
+        };
+        return AddPremise(
+            blocker with
+            {
+                At = at,
+                RuleId = finding.RuleId,
+            },
+            finding.RuleId == RuleIds.LocalFileStorage ? $"the files of {type}" : blocker.Name
+        );
+    }
+
+    /// <summary>Returns the premises of a finding, given what the call graph shows about it.</summary>
+    public IEnumerable<Premise> FindAll(CodeFinding finding, CodeWitness? witness)
+    {
+        var at = finding.Evidence.FirstOrDefault()?.At;
+        var name = CodeRuleFindings.GetName(finding);
+        var subject = $"'{name}' in {new NodeId(finding.ProjectId).Path}";
+        var isAboutRetries = CodeWitnesses.IsAboutRetries(finding);
+        if (witness is { Basis: >= PremiseBasis.Guessed })
+        {
+            var statement = isAboutRetries ? $"a route or job requires {subject}" : $"production uses {subject}";
+            yield return new(PremiseKind.Behavior, statement, witness.Basis, at);
+        }
+
+        if (isAboutRetries)
+        {
+            var server = (finding.Properties.Host ?? finding.Properties.ConfigurationKey) is { } address
+                ? $" calls to {address}"
+                : "";
+            yield return FindUnreadRetries(finding)
+                ?? new(PremiseKind.Protection, $"'{name}' in {at?.Path} does not retry{server}", PremiseBasis.Read, at);
+        }
+        else if (IsAboutState(finding))
+        {
+            var premise = CreateBlocker(finding).Premise!;
+            yield return MayUnreadModuleShareKeys(finding) ? premise with { Basis = PremiseBasis.Unknown } : premise;
+        }
+    }
+
+    /// <summary>The statement names the file, so that its denial does not apply to other state with the same name.</summary>
+    private static ScaleOutBlocker AddPremise(ScaleOutBlocker blocker, string name)
+    {
+        var subject = $"{name} in {blocker.At?.Path}";
+        var statement = blocker.IsTimer ? $"only one instance may run {subject}" : $"{subject} must still be shared";
+        return blocker with { Premise = new(PremiseKind.Protection, statement, PremiseBasis.Read, blocker.At) };
+    }
+
+    /// <summary>Returns the premise that the owner's missing packages do not protect an HTTP client; null if there are none.</summary>
+    private Premise? FindUnreadRetries(CodeFinding finding)
+    {
+        if (finding.RuleId != RuleIds.UnprotectedClient)
+        {
+            return null;
+        }
+
+        var owner = new NodeId(finding.ProjectId).Path.Split('.')[0];
+        var missing = _projects[finding.ProjectId].SelectMany(project => project.Load.PackagesMissing).ToList();
+
+        // The Aspire template of this name adds retries to every client, so their absence is not the likelier alternative.
+        return Create(
+            missing.FindAll(id => id.EndsWith("ServiceDefaults", StringComparison.OrdinalIgnoreCase)),
+            PremiseBasis.Unknown
+        ) ?? Create(missing.FindAll(id => id.Split('.')[0] == owner), PremiseBasis.Guessed);
+
+        Premise? Create(List<string> packages, PremiseBasis basis) =>
+            packages.Count == 0
+                ? null
+                : new(
+                    PremiseKind.Protection,
+                    $"no retries come from {Phrases.FormatList(packages, maxShown: 2)}",
+                    basis,
+                    finding.Evidence[0].At
+                );
+    }
+
+    /// <summary>Returns true for the default keys of a program without a known workload, which a missing module may run on App Service.</summary>
+    private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
+        finding.Properties.UsesDefaultKeys
+        && system.Gaps.Any(gap => gap.MayHideAzureResources)
+        && !system
+            .AnalyzedTargets.SelectMany(target => target.Components)
+            .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))
+            .SelectMany(new CriticalStateFinder(system.Projects).GetProjects)
+            .Any(project => project.Id == finding.ProjectId);
+}
