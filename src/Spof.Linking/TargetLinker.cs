@@ -308,7 +308,8 @@ internal sealed class TargetLinker(
                     projectAndReferences.Reverse().SelectMany(p => p.Configuration),
                     container,
                     Environment,
-                    projectAndReferences.SelectMany(p => p.VariablePrefixes ?? [])
+                    projectAndReferences.SelectMany(p => p.VariablePrefixes ?? []),
+                    container.Image is null && container.Build is null ? [] : matcher.FindImageVariables(deployedProject.Project)
                 )
                 {
                     HasUnknownSources = workload.Unknowns.Any(unknown => unknown.What == UnknownFact.EnvironmentSubject),
@@ -324,7 +325,7 @@ internal sealed class TargetLinker(
                     workload,
                     deployedProject,
                     configuration,
-                    matcher.FindHostVariables,
+                    matcher.FindImageVariables,
                     isAwaited
                 );
                 graph.ReplaceComponent(graph.FindComponent(workload.Id)!.WithDefects(probeDefects));

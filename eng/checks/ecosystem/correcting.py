@@ -5,6 +5,7 @@ import json
 import re
 
 from .claims import Violation, get_warnings
+from .errors import CheckError
 from .files import find_files, write_text
 from .trials import Change
 
@@ -47,7 +48,10 @@ def find_changes(copy, claims):
 
 def check(change, _original, copy):
     correction = change.subject
-    claims = copy.scan(includes_routes=False)
+    try:
+        claims = copy.scan(includes_routes=False)
+    except CheckError as error:
+        return [Violation("rejected", str(error))]
     outputs = {
         "JSON": json.dumps([item.get("condition") for item in get_warnings(claims)], ensure_ascii=False),
         "screen": " ".join(claims.screen.split()),

@@ -22,6 +22,7 @@ internal static class FindingKeys
     public const string IsRegisteredByLibrary = "isRegisteredByLibrary";
     public const string HoldsConnections = "isLive";
     public const string IsInUnusedClass = "isInUnusedClass";
+    public const string HasNoKnownKeyUse = "hasNoKnownKeyUse";
     public const string UsesDefaultKeys = "defaultKeys";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";

@@ -96,6 +96,12 @@ internal sealed class CodePremises(SystemModel system)
             yield return new(PremiseKind.Behavior, statement, witness.Basis, at);
         }
 
+        if (finding.Properties.HasNoKnownKeyUse)
+        {
+            var statement = $"a cookie, token or form uses the keys of {new NodeId(finding.ProjectId).Path}";
+            yield return new(PremiseKind.Behavior, statement, PremiseBasis.Guessed, at);
+        }
+
         if (isAboutRetries)
         {
             var server = (finding.Properties.Host ?? finding.Properties.ConfigurationKey) is { } address

@@ -116,12 +116,23 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
         };
     }
 
+    public Premise CreatePartialUse(Component caller, string server) =>
+        new(PremiseKind.Dependency, $"no further route of '{caller.Name}' requires '{server}'", PremiseBasis.Read)
+        {
+            Denial = new("links", $"{{ from: {Quote(GetName(caller))}, to: {Quote(server)}, routes: ['*'] }}"),
+        };
+
     /// <summary>Returns the premise that a workload with <see cref="Component.ProjectEvidence"/> runs its program.</summary>
     public Premise CreateProgram(Component workload)
     {
         var join = workload.ProjectEvidence!;
-        var program = system.Projects.FirstOrDefault(project => workload.Projects.Contains(project.Id))?.AssemblyName
-            ?? workload.Name;
+        var project = system.Projects.FirstOrDefault(candidate => workload.Projects.Contains(candidate.Id));
+        var program = project?.AssemblyName ?? workload.Name;
+        var hasNamesake =
+            system.Projects.Count(other =>
+                Path.GetFileNameWithoutExtension(other.Path) == program || other.AssemblyName == program
+            ) > 1;
+        var key = hasNamesake ? project!.Path : program;
         var workloads = target
             .Components.Where(c => c.ProjectEvidence is not null && c.Projects.SequenceEqual(workload.Projects))
             .ToList();
@@ -135,7 +146,7 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
         SettingEntry CreateEntry(List<Component> hosts)
         {
             var names = hosts.Count == 0 ? "none" : $"[{string.Join(", ", hosts.Select(host => Quote(host.Name)))}]";
-            return new("programs", $"{{ project: {Quote(program)}, runsIn: {names} }}");
+            return new("programs", $"{{ project: {Quote(key)}, runsIn: {names} }}");
         }
     }
 

@@ -66,6 +66,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
         var outsideNames = row.IsPlatformService
             ? row.UnknownIds
             : FindAddresses(row).Select(address => address.GetSettingName());
+        premises.AddRange(FindPartialUses(row));
         premises.AddRange(outsideNames.Select(PremiseFactory.CreateUnknownRedundancy));
         return premises;
     }
@@ -89,6 +90,31 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
             orderby premise.Basis
             select premise;
         return calls.Concat(FindAddresses(row).Select(PremiseFactory.CreateAddressUse));
+    }
+
+    /// <summary>Returns, for each service of which only some routes call the server of a row, the premise that the others do not.</summary>
+    private IEnumerable<Premise> FindPartialUses(FailureModeRow row)
+    {
+        var linked =
+            from server in FindComponents(row)
+            from call in target.Dependencies
+            where
+                call is { Strength: DependencyStrength.Hard, Phase: UsagePhases.Request, CodeDependencyIds.IsEmpty: false }
+                && call.Targets.Any(id => Services.GetOwnerId(id) == server.Id)
+            select (CallerId: Services.GetOwnerId(call.From), Server: NamedNode.GetUniqueName(target, server.Id));
+        var unlinked = FindAddresses(row).Select(address => (CallerId: address.From, Server: address.GetSettingName()));
+        return from use in linked.Concat(unlinked).Distinct()
+            let caller = FindOwner(use.CallerId)
+            where caller is not null && row.Loss.Certain?.Share < 1 && !RequiresForAllRoutes(caller, row.NodeId)
+            select _factory.CreatePartialUse(caller, use.Server);
+
+        bool RequiresForAllRoutes(Component caller, string? serverId) =>
+            target.Dependencies.Any(call =>
+                call.From == caller.Id
+                && call.Strength == DependencyStrength.Hard
+                && call.Phase.HasFlag(UsagePhases.Request)
+                && call.Targets.Any(id => Services.GetOwnerId(id) == serverId)
+            );
     }
 
     private IEnumerable<Premise> FindCauses(Finding finding)
@@ -148,6 +174,12 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
     {
         var (caller, server) = (FindOwner(dependency.From), FindOwner(serverId));
         if (caller is null || server is null || caller.Id == server.Id)
+        {
+            yield break;
+        }
+
+        // An ingress has a copy for each group of routes, which spof.yml cannot name.
+        if (caller.Kind == ComponentKind.Route && dependency.Evidence.All(step => step.Layer == EvidenceLayer.Manifest))
         {
             yield break;
         }

@@ -13,6 +13,7 @@ internal sealed class EffectiveConfiguration
 
     private readonly Dictionary<string, Setting> _values = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, Setting> _variables = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, Setting> _imageVariables = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Merges the configuration files and the container's environment variables.</summary>
     /// <param name="files">The configuration files of the project.</param>
@@ -21,13 +22,20 @@ internal sealed class EffectiveConfiguration
     /// The environment name, or null to use the container's value, which defaults to Production.
     /// </param>
     /// <param name="variablePrefixes">The prefixes of variables that set the key after the prefix.</param>
+    /// <param name="imageVariables">The variables of the image. They override the files, but are defaults like them.</param>
     public EffectiveConfiguration(
         IEnumerable<ConfigurationFile> files,
         ContainerDeclaration? container,
         string? environment,
-        IEnumerable<string>? variablePrefixes = null
+        IEnumerable<string>? variablePrefixes = null,
+        IEnumerable<Setting>? imageVariables = null
     )
     {
+        foreach (var variable in imageVariables ?? [])
+        {
+            _imageVariables[variable.Key] = variable;
+        }
+
         foreach (var variable in container?.Environment ?? [])
         {
             _variables[variable.Key] = variable;
@@ -48,7 +56,7 @@ internal sealed class EffectiveConfiguration
 
         foreach (var prefix in (variablePrefixes ?? []).Prepend("").Select(ConfigurationKey.Normalize))
         {
-            foreach (var variable in _variables.Values)
+            foreach (var variable in _imageVariables.Values.Concat(_variables.Values))
             {
                 var key = ConfigurationKey.Normalize(variable.Key);
                 if (key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
@@ -91,9 +99,9 @@ internal sealed class EffectiveConfiguration
     public Setting? Find(string key) => _values.GetValueOrDefault(key);
 
     /// <summary>Returns true if the setting comes from the deployment rather than from a file of the project.</summary>
-    public bool IsSetByDeployment(Setting setting) => ReferenceEquals(FindVariable(setting.Key), setting);
+    public bool IsSetByDeployment(Setting setting) => ReferenceEquals(_variables.GetValueOrDefault(setting.Key), setting);
 
-    public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name);
+    public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name) ?? _imageVariables.GetValueOrDefault(name);
 
     /// <summary>
     /// Returns the setting that supplies an address, or null. If the key itself is not set, uses the first child setting that has

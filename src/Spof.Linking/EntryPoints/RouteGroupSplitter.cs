@@ -115,8 +115,11 @@ internal sealed class RouteGroupSplitter(TargetGraph graph, ILookup<string, Entr
 
     /// <summary>Returns true if a setting selects a route by its path, or by its method and path.</summary>
     public static bool MatchesRoute(EntryPointSetting setting, string route) =>
-        setting.Path is { } path
-        && IdPattern.Matches(
+        setting.Path is { } path && MatchesRoute(path, route);
+
+    /// <summary>Returns true if a pattern selects a route by its path, or by its method and path.</summary>
+    public static bool MatchesRoute(string path, string route) =>
+        IdPattern.Matches(
             path,
             path.Contains(' ', StringComparison.Ordinal) ? route : route[(route.IndexOf(' ', StringComparison.Ordinal) + 1)..]
         );

@@ -75,14 +75,14 @@ internal sealed class ImageBuildIndex
             .Where(pair => pair.Projects.Length == 1)
             .ToLookup(pair => pair.Projects[0].Path, pair => pair.Build);
 
+    private ILookup<string, BuildDeclaration> BuildsByProjectPath =>
+        field ??= _builds
+            .SelectMany(image => _projects.FindByBuild(image.Build), (image, project) => (project.Path, image.Build))
+            .ToLookup(pair => pair.Path, pair => pair.Build);
+
     /// <summary>Returns the variables of a program's image; empty unless exactly one Dockerfile builds the program.</summary>
-    public ImmutableArray<Setting> FindHostVariables(CodeProject program)
-    {
-        var builds = _builds
-            .Select(image => image.Build)
-            .Where(build => _projects.FindByBuild(build).Any(p => p.Path == program.Path));
-        return builds.DistinctBy(build => build.Dockerfile).ToList() is [var only] ? only.HostVariables : [];
-    }
+    public ImmutableArray<Setting> FindImageVariables(CodeProject program) =>
+        BuildsByProjectPath[program.Path].DistinctBy(build => build.Dockerfile).ToList() is [var only] ? only.Variables : [];
 
     private ImageBuild? FindUnanimous(IEnumerable<ImageBuild> builds) =>
         builds.DistinctBy(b => (b.IsDotnet, string.Join(' ', _projects.FindByBuild(b.Build).Select(p => p.Path)))).ToList()

@@ -51,8 +51,8 @@ internal sealed class ProjectMatcher
     /// <summary>Gets the builds of the named images that run a project, by the path of the project.</summary>
     public ILookup<string, ImageBuild> ImagesByProject => field ??= _images.GroupByProject();
 
-    /// <inheritdoc cref="ImageBuildIndex.FindHostVariables"/>
-    public ImmutableArray<Setting> FindHostVariables(CodeProject program) => _images.FindHostVariables(program);
+    /// <inheritdoc cref="ImageBuildIndex.FindImageVariables"/>
+    public ImmutableArray<Setting> FindImageVariables(CodeProject program) => _images.FindImageVariables(program);
 
     /// <summary>Returns the project that runs in a container, or null.</summary>
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>

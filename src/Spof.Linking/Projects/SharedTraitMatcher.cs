@@ -48,7 +48,7 @@ internal sealed class SharedTraitMatcher
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
 
     private static int? FindPort(CodeProject program, ImageBuildIndex images) =>
-        new ListenerSettings(new(program.Configuration, container: null, environment: null), images.FindHostVariables(program))
+        new ListenerSettings(new(program.Configuration, container: null, environment: null), images.FindImageVariables(program))
             .FindAddress()
             ?.Port;
 

@@ -114,8 +114,23 @@ internal sealed class SettingMatcher
             );
         }
 
+        foreach (var link in _appliedLinks)
+        {
+            if (link.Routes.FirstOrDefault(route => !IsMatched(link.At, route)) is { } route)
+            {
+                yield return new(link.At, $"'links': '{link.From}' has no route '{route}'; 'spof routes' lists them");
+            }
+        }
+
         foreach (var link in _appliedLinks.Where(link => !_effective.Contains(link.At)))
         {
+            if (link.Strength is not null)
+            {
+                const string Text = "'links' has no effect: the code shows this dependency. To add routes to it, set 'routes'";
+                yield return new(link.At, Text, IsError: false);
+                continue;
+            }
+
             var calledIds = all.SelectMany(t => t.Dependencies).SelectMany(d => d.Targets).ToHashSet();
             var suggestion = NodeNameResolver.FormatSuggestion(
                 nodes.Where(node => calledIds.Contains(node.Id) && FindMatchingIds([node], link.To).IsEmpty),

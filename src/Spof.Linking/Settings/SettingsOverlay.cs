@@ -88,13 +88,19 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 _matches.MarkApplied(link);
             }
 
+            if (!link.Routes.IsEmpty)
+            {
+                ApplyRoutes(graph, link, from, to);
+                continue;
+            }
+
             var callerIds = graph
                 .Components.Where(c => from.Contains(c.Id) || from.Contains(c.ServedBy ?? ""))
                 .Select(c => c.Id)
                 .ToHashSet();
             var existing = callerIds.SelectMany(graph.GetDependencies).Where(d => d.Targets.Any(to.Contains)).ToList();
             MarkAsCorrected(graph, existing);
-            if (link.Strength is not null || existing.Count > 0)
+            if (existing.Count == 0 ? link.Strength is not null : !existing.TrueForAll(d => RepeatsCode(graph, d, link)))
             {
                 _matches.MarkEffective(link.At);
             }
@@ -209,6 +215,35 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 .Select(d => (Caller: d.From, Store: graph.FindComponent(d.Targets[0])!))
                 .Where(use => use.Store.Kind.IsStore()),
         ];
+
+    private void ApplyRoutes(TargetGraph graph, LinkSetting link, HashSet<string> callerIds, HashSet<string> serverIds)
+    {
+        var calls =
+            from callerId in callerIds
+            from serverId in serverIds
+            from pattern in link.Routes
+            select (callerId, serverId, pattern);
+        foreach (var (callerId, serverId, pattern) in calls)
+        {
+            if (StatedRoutes.Apply(graph, callerId, serverId, pattern, CreateLinkEvidence(link)))
+            {
+                _matches.MarkMatched(link.At, pattern);
+            }
+        }
+
+        _matches.MarkEffective(link.At);
+    }
+
+    /// <summary>Returns true if a link makes a dependency on a server without code hard, and the code shows that for all its calls.</summary>
+    private static bool RepeatsCode(TargetGraph graph, Dependency dependency, LinkSetting link) =>
+        link.Strength == DependencyStrength.Hard
+        && dependency is { Strength: DependencyStrength.Hard, CodeDependencyIds.IsEmpty: false }
+        && dependency.Evidence.GetBasis() == PremiseBasis.Read
+        && dependency.Targets.All(id => graph.FindComponent(id) is { Projects.IsEmpty: true })
+        && graph.GetProgram(graph.FindComponent(dependency.From)!) is { } program
+        && !program
+            .Entries.SelectMany(entry => entry.Needs)
+            .Any(call => call.Level == DependencyStrength.Unknown && dependency.CodeDependencyIds.Contains(call.Dependency));
 
     private static void MarkAsCorrected(TargetGraph graph, IEnumerable<Dependency> dependencies)
     {

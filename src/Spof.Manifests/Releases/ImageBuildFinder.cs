@@ -168,7 +168,7 @@ internal sealed partial class ImageBuildFinder(ManifestScanContext scanContext)
             "",
             new(context, path, entry.EntryAssembly, entry.ProjectFiles, at, entryAt)
             {
-                HostVariables = ImageHostVariables.Read(dockerfile, stage, entry),
+                Variables = ImageVariables.Read(dockerfile, stage, entry),
             },
             isDotnet || !entry.ProjectFiles.IsEmpty
         );

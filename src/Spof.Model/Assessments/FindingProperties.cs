@@ -53,6 +53,9 @@ public static class FindingProperties
         /// <summary>True if no code creates or registers the class that contains the finding.</summary>
         public bool IsInUnusedClass => properties.ContainsKey(FindingKeys.IsInUnusedClass);
 
+        /// <summary>True if no cookie, token or form is known to use the Data Protection keys.</summary>
+        public bool HasNoKnownKeyUse => properties.ContainsKey(FindingKeys.HasNoKnownKeyUse);
+
         /// <summary>True if Data Protection stores its keys in the default location.</summary>
         public bool UsesDefaultKeys => properties.ContainsKey(FindingKeys.UsesDefaultKeys);
 

@@ -365,11 +365,9 @@ public sealed record BuildDeclaration(
     Evidence? EntryAt
 )
 {
-    /// <summary>
-    /// The variables of the image that configure the .NET host, such as its port. A container can override them.
-    /// </summary>
+    /// <summary>The environment variables of the image. A container can override them.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
-    public ImmutableArray<Setting> HostVariables { get; init; } = [];
+    public ImmutableArray<Setting> Variables { get; init; } = [];
 }
 
 /// <summary>Specifies where the data of a volume is stored.</summary>

@@ -142,7 +142,11 @@ public sealed record NodeSetting
 /// <param name="Strength">Hard or soft; null to remove the dependency.</param>
 /// <param name="Reason">The justification; null if none is specified.</param>
 /// <param name="At">The location of the setting.</param>
-public sealed record LinkSetting(string From, string To, DependencyStrength? Strength, string? Reason, SourcePosition At);
+public sealed record LinkSetting(string From, string To, DependencyStrength? Strength, string? Reason, SourcePosition At)
+{
+    /// <summary>The paths or patterns of routes that require the dependency although their code does not show it.</summary>
+    public ImmutableArray<string> Routes { get; init; } = [];
+}
 
 /// <summary>The user's answer to a premise that no other section of <c>spof.yml</c> sets.</summary>
 /// <param name="Statement">The premise as reports print it. Quotation marks are optional.</param>

@@ -233,7 +233,12 @@ internal static class SettingsReader
 
     private static LinkSetting ParseLinkSetting(YamlNode node)
     {
-        ValidateKeys(node, "each of 'links'", "from", "to", "strength", "reason");
+        ValidateKeys(node, "each of 'links'", "from", "to", "strength", "routes", "reason");
+        if (node["routes"] is { } routes && GetOptionalString(node, "strength") is not (null or "hard"))
+        {
+            throw new SettingsException(routes.At, "'routes' requires 'strength: hard'");
+        }
+
         return new LinkSetting(
             GetRequiredString(node, "from"),
             GetRequiredString(node, "to"),
@@ -246,7 +251,10 @@ internal static class SettingsReader
             },
             GetOptionalString(node, "reason"),
             node.At
-        );
+        )
+        {
+            Routes = GetStrings(node, "routes"),
+        };
     }
 
     private static ImmutableArray<RuleSetting> ParseRuleSettings(YamlNode? node) =>

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Commands;
@@ -194,6 +195,24 @@ public sealed class CorrectionTests : IDisposable
             .WriteTo(_folder, "");
 
         Assert.Contains($"1 of 1 service {expected}", await RunAsync("fail", "api.vendor.io"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "GET /a")]
+    [InlineData(", routes: [GET /a]", "GET /b")]
+    [InlineData(", routes: ['*']", null)]
+    public async Task A_link_can_add_routes_to_a_dependency(string routes, string? firstRouteThatStaysUp)
+    {
+        const string Routes = """app.MapGet("/a", () => 1); app.MapGet("/b", () => 2);""" + SmallSystemParts.MailRoute;
+        CreateMailSystem()
+            .AddProgram("desk", MailSetup, Routes, SmallSystemParts.MailClient)
+            .AddFile("spof.yml", $"links: [{{ from: desk, to: mail{routes} }}]")
+            .WriteTo(_folder, "");
+
+        var up = Regex.Match(await RunAsync("fail", "mail"), @"up +desk +(GET /\w)");
+
+        Assert.Equal(firstRouteThatStaysUp ?? "", up.Groups[1].Value);
+        Assert.Equal(routes == "", (await RunAsync("scan")).Contains("has no effect", StringComparison.Ordinal));
     }
 
     private static SmallSystem CreateMailSystem(params string[] packages) =>

@@ -289,6 +289,55 @@ public sealed class PremiseTests
         );
     }
 
+    [Theory]
+    [InlineData("OTHER", false)]
+    [InlineData("OFFLINE", true)]
+    public async Task A_variable_of_the_image_applies_unless_the_container_overrides_it(string variable, bool isRequired)
+    {
+        const string Route =
+            """app.MapGet("/", async () => app.Configuration["OFFLINE"] == "yes" ? "" : await new HttpClient().GetStringAsync("https://api.vendor.io"));""";
+        var system = new SmallSystem()
+            .Deploy("desk", 2, SmallSystem.FormatVariable(variable, "no"))
+            .AddProgram("desk", "", Route)
+            .AddFile("desk/Dockerfile", "FROM runtime\nENV OFFLINE=yes\nENTRYPOINT [\"dotnet\", \"desk.dll\"]");
+
+        Assert.Equal(isRequired, await system.GetSinglePointsAsync() is [{ NodeName: "api.vendor.io" }]);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("public void OnPost() => TempData.Clear();", false)]
+    public async Task Local_keys_without_a_known_use_are_a_conditional_warning(string handler, bool isConditional)
+    {
+        var page = $"class Page : Microsoft.AspNetCore.Mvc.RazorPages.PageModel {{ {handler} }}";
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .AddProgram("desk", "builder.Services.AddRazorPages();", "app.MapRazorPages();", page);
+
+        var finding = await system.GetFindingAsync("SPOF4004");
+
+        Assert.Equal((FindingLevel.Warning, isConditional), (finding!.Level, finding.Condition is not null));
+    }
+
+    [Theory]
+    [InlineData("class Routes : IProxyConfigProvider { public IProxyConfig GetConfig() => null; }", true)]
+    [InlineData("", false)]
+    public async Task Proxy_routes_that_code_computes_are_unresolved(string provider, bool isUnresolved)
+    {
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .AddUsings("desk", "Yarp.ReverseProxy.Configuration")
+            .AddProgram(
+                "desk",
+                "builder.Services.AddReverseProxy();",
+                SmallSystemParts.Plain + "app.MapReverseProxy();",
+                provider,
+                "Yarp.ReverseProxy"
+            );
+
+        Assert.Equal(isUnresolved, (await system.ScanAsync()).FailureModes.UnresolvedCalls is not null);
+    }
+
     internal static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
         new SmallSystem()
             .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")

@@ -37,7 +37,21 @@ internal static class MinimalApiEntryPoints
             }
         }
 
-        return entries.Values;
+        return entries.Values.Concat(FindComputedProxyRoutes(web.Graph));
+    }
+
+    /// <summary>Returns one route for all those that the program's own provider gives YARP at run time.</summary>
+    private static IEnumerable<ProgramEntryPoint> FindComputedProxyRoutes(CallGraph graph)
+    {
+        if (
+            graph.Log.Find("MapReverseProxy") is [var mapping, ..]
+            && graph.Types.GetSubclassesOfLibraryType("IProxyConfigProvider").Any()
+        )
+        {
+            var scope = graph.CreateScope(mapping.NameSyntax);
+            scope.AddUnresolvedCall("an 'IProxyConfigProvider' computes the routes and destinations of YARP");
+            yield return new(EntryKind.Route, $"{AnyHttpMethod} /{AnyPath}", scope) { Condition = mapping.Condition };
+        }
     }
 
     private static IEnumerable<(string Name, Condition Condition)> GetRouteNames(EvaluatedCall mapping, CallGraph graph) =>

@@ -46,7 +46,7 @@ internal sealed class YarpGatewayFinder
             return null;
         }
 
-        var routes = YarpProjectReader.Read(
+        return YarpProjectReader.Read(
             folder,
             _parser!,
             container.Scope,
@@ -54,10 +54,7 @@ internal sealed class YarpGatewayFinder
             container.FindVariable,
             _scanContext
         );
-        return routes is null ? null : routes with { Routes = [.. routes.Routes.Select(WithResolvedCertainty)] };
     }
-
-    private static RouteDeclaration WithResolvedCertainty(RouteDeclaration route) => route with { At = route.At };
 
     private static string NormalizeName(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 }

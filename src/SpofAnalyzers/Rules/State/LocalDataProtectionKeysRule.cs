@@ -165,6 +165,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         return CreateDefaultKeysFinding(call, caveat: null)
             .WithHostCaveat("no feature of a program is known to use these keys", !isCertain)
             .WithCaveat("no sign-in is known to use these keys", isCertain && !HasSignIn(context, cancellationToken))
+            .WithProperty(FindingKeys.HasNoKnownKeyUse, isCertain ? null : "true")
             .WithProtection(optionalStorage);
     }
 

@@ -3,13 +3,11 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Manifests.Containers;
 
-/// <summary>Reads the variables with which an image configures the .NET host.</summary>
-internal static partial class ImageHostVariables
+/// <summary>Reads the environment variables of an image.</summary>
+internal static partial class ImageVariables
 {
     /// <summary>Since .NET 8, the official images listen on port 8080 instead of 80.</summary>
     private const int FirstVersionWithPort8080 = 8;
-
-    private static readonly string[] Prefixes = ["ASPNETCORE_", "DOTNET_", "Kestrel", "Urls", "HTTP_PORTS", "AllowedHosts"];
 
     /// <summary>Returns the variables in the order in which they are set, so that a later one overrides an earlier one.</summary>
     public static ImmutableArray<Setting> Read(Dockerfile dockerfile, DockerfileStage stage, ImageEntryPoint entry)
@@ -17,7 +15,6 @@ internal static partial class ImageHostVariables
         var stages = dockerfile.GetStageAndAncestors(stage).Reverse().ToList();
         var declared =
             from variable in stages.SelectMany(s => s.Environment)
-            where Prefixes.Any(prefix => variable.Name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase))
             select variable.UnknownReason is { } reason
                 ? SettingFactory.CreateUnknown(variable.Name, reason, [variable.At])
                 : SettingFactory.Create(variable.Name, variable.Text, [variable.At]);
