@@ -116,10 +116,22 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
         };
     }
 
+    public Premise CreateStartupUse(Component caller, Component server, SourcePosition? at) =>
+        new(PremiseKind.Dependency, $"'{caller.Name}' needs '{server.Name}' at startup", PremiseBasis.Read, at)
+        {
+            Denial = new(
+                "links",
+                $"{{ from: {Quote(GetName(caller))}, to: {Quote(GetName(server))}, routes: [{LinkSetting.Startup}], strength: none }}"
+            ),
+        };
+
     public Premise CreatePartialUse(Component caller, string server) =>
         new(PremiseKind.Dependency, $"no further route of '{caller.Name}' requires '{server}'", PremiseBasis.Read)
         {
-            Denial = new("links", $"{{ from: {Quote(GetName(caller))}, to: {Quote(server)}, routes: ['*'] }}"),
+            Denial = new(
+                "links",
+                $"{{ from: {Quote(GetName(caller))}, to: {Quote(server)}, routes: ['{LinkSetting.AllRoutes}'] }}"
+            ),
         };
 
     /// <summary>Returns the premise that a workload with <see cref="Component.ProjectEvidence"/> runs its program.</summary>

@@ -56,6 +56,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
         foreach (var component in FindComponents(row))
         {
             premises.Add(_factory.CreateRedundancy(component));
+            premises.AddRange(row.Loss.BlocksRestart ? FindStartupUses(component) : []);
             premises.AddRange(FindUsers(target.EntryPoints.Where(e => FindService(e)?.Id == component.Id)));
             if (component.ProjectEvidence is not null)
             {
@@ -116,6 +117,14 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
                 && call.Targets.Any(id => Services.GetOwnerId(id) == serverId)
             );
     }
+
+    private IEnumerable<Premise> FindStartupUses(Component server) =>
+        from call in target.Dependencies
+        where
+            call.Strength == DependencyStrength.Hard
+            && call.Phase.HasFlag(UsagePhases.Startup)
+            && call.Targets.Contains(server.Id)
+        select _factory.CreateStartupUse(FindOwner(call.From)!, server, call.Evidence.FirstOrDefault()?.At);
 
     private IEnumerable<Premise> FindCauses(Finding finding)
     {

@@ -5,6 +5,8 @@ namespace Spof.Linking;
 /// <summary>Applies the user's corrections of dependencies to the programs, so that routes and code findings agree with the graph.</summary>
 internal sealed class CorrectedClients
 {
+    public const string SoftReason = "spof.yml states a fallback";
+
     private readonly Dictionary<string, HashSet<string>> _clientIdsByCallerId = [];
 
     /// <summary>Records clients of a component whose dependency the user changes or removes.</summary>
@@ -39,14 +41,7 @@ internal sealed class CorrectedClients
             (strengths.GetValueOrDefault(call.Dependency, DependencyStrength.Unknown), call.Level) switch
             {
                 (null, _) => [],
-                (DependencyStrength.Soft, _) =>
-                [
-                    call with
-                    {
-                        Level = DependencyStrength.Soft,
-                        Reason = "spof.yml states a fallback",
-                    },
-                ],
+                (DependencyStrength.Soft, _) => [call with { Level = DependencyStrength.Soft, Reason = SoftReason }],
                 (DependencyStrength.Hard, DependencyStrength.Unknown) =>
                 [
                     call with

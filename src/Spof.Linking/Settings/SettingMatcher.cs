@@ -118,7 +118,7 @@ internal sealed class SettingMatcher
         {
             if (link.Routes.FirstOrDefault(route => !IsMatched(link.At, route)) is { } route)
             {
-                yield return new(link.At, $"'links': '{link.From}' has no route '{route}'; 'spof routes' lists them");
+                yield return new(link.At, $"'links': '{link.From}' has no route '{route}' to change; 'spof routes' lists them");
             }
         }
 

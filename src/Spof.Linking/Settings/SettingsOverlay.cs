@@ -225,7 +225,12 @@ internal sealed class SettingsOverlay(SpofSettings settings)
             select (callerId, serverId, pattern);
         foreach (var (callerId, serverId, pattern) in calls)
         {
-            if (StatedRoutes.Apply(graph, callerId, serverId, pattern, CreateLinkEvidence(link)))
+            var routes = new StatedRoutes(graph, callerId, serverId);
+            var isMatched =
+                link.Strength == DependencyStrength.Hard
+                    ? routes.Require(pattern, CreateLinkEvidence(link))
+                    : routes.Weaken(pattern, isRemoved: link.Strength is null);
+            if (isMatched)
             {
                 _matches.MarkMatched(link.At, pattern);
             }

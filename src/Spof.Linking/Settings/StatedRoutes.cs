@@ -1,12 +1,15 @@
 namespace Spof.Linking;
 
-/// <summary>Adds the calls that <c>routes</c> states in an entry under <c>links</c>.</summary>
-internal static class StatedRoutes
+/// <summary>Applies an entry under <c>links</c> to the <c>routes</c> that it lists.</summary>
+/// <param name="graph">The graph to change.</param>
+/// <param name="callerId">The component that has the routes.</param>
+/// <param name="serverId">Its dependency.</param>
+internal sealed class StatedRoutes(TargetGraph graph, string callerId, string serverId)
 {
-    private const string WholeService = "*";
+    private CodeProject? Program => graph.GetProgram(graph.FindComponent(callerId)!);
 
-    /// <summary>Makes the routes of a caller that match a pattern require a server. Returns false if none matches.</summary>
-    public static bool Apply(TargetGraph graph, string callerId, string serverId, string pattern, Evidence evidence)
+    /// <summary>Makes the routes that match a pattern require the server. Returns false if none matches.</summary>
+    public bool Require(string pattern, Evidence evidence)
     {
         var edge = new Dependency
         {
@@ -16,13 +19,13 @@ internal static class StatedRoutes
             IsStrengthConfigured = true,
             Evidence = [evidence],
         };
-        if (pattern == WholeService)
+        if (pattern is LinkSetting.AllRoutes or LinkSetting.Startup)
         {
-            graph.AddDependency(edge);
+            graph.AddDependency(pattern == LinkSetting.Startup ? edge with { Phase = UsagePhases.Startup } : edge);
             return true;
         }
 
-        if (graph.GetProgram(graph.FindComponent(callerId)!) is not { } program || !program.Entries.Any(IsSelected))
+        if (Program?.Entries.Any(entry => IsSelected(entry, pattern)) != true)
         {
             return false;
         }
@@ -34,14 +37,70 @@ internal static class StatedRoutes
             Reason: null,
             Chain: []
         );
-        var entries = program.Entries.Select(entry =>
-            IsSelected(entry) ? entry with { Needs = entry.Needs.Insert(0, call) } : entry
-        );
-        graph.SetProgram(callerId, program with { Entries = [.. entries] });
+        graph.SetProgram(callerId, Update(Program, pattern, calls => calls.Prepend(call)));
         graph.AddDependency(edge with { CodeDependencyIds = [call.Dependency] });
         return true;
-
-        bool IsSelected(ProgramEntry entry) =>
-            RouteGroupSplitter.IsRequestHandler(entry) && RouteGroupSplitter.MatchesRoute(pattern, entry.Name);
     }
+
+    /// <summary>Makes the calls of the routes that match a pattern soft, or removes them. Returns false if they have none.</summary>
+    public bool Weaken(string pattern, bool isRemoved)
+    {
+        var edges = graph.GetDependencies(callerId).Where(IsCallOfServer).ToList();
+        if (pattern == LinkSetting.Startup)
+        {
+            graph.ReplaceDependencies(edge => IsCallOfServer(edge) ? RemoveStartupPhase(edge) : edge);
+            return edges.Exists(edge => edge.Phase.HasFlag(UsagePhases.Startup));
+        }
+
+        var clientIds = edges.SelectMany(edge => edge.CodeDependencyIds).ToHashSet();
+        if (
+            Program?.Entries.Any(entry =>
+                IsSelected(entry, pattern) && entry.Needs.Any(call => clientIds.Contains(call.Dependency))
+            ) != true
+        )
+        {
+            return false;
+        }
+
+        graph.SetProgram(callerId, Update(Program, pattern, calls => calls.Select(WeakenCall)));
+        var index = graph.Programs.FindIndex(deployed => deployed.ComponentId == callerId);
+        graph.Programs[index] = (
+            callerId,
+            Update(graph.Programs[index].Program, pattern, calls => calls.Select(WeakenCall).Where(call => !call.IsDisabled))
+        );
+        return true;
+
+        ProgramEntryDependency WeakenCall(ProgramEntryDependency call) =>
+            clientIds.Contains(call.Dependency)
+                ? call with
+                {
+                    Level = DependencyStrength.Soft,
+                    IsDisabled = isRemoved,
+                    Reason = CorrectedClients.SoftReason,
+                }
+                : call;
+    }
+
+    private static Dependency? RemoveStartupPhase(Dependency edge) =>
+        edge.Phase == UsagePhases.Startup ? null : edge with { Phase = edge.Phase & ~UsagePhases.Startup };
+
+    private static bool IsSelected(ProgramEntry entry, string pattern) =>
+        RouteGroupSplitter.IsRequestHandler(entry) && RouteGroupSplitter.MatchesRoute(pattern, entry.Name);
+
+    private static CodeProject Update(
+        CodeProject program,
+        string pattern,
+        Func<IEnumerable<ProgramEntryDependency>, IEnumerable<ProgramEntryDependency>> change
+    ) =>
+        program with
+        {
+            Entries =
+            [
+                .. program.Entries.Select(entry =>
+                    IsSelected(entry, pattern) ? entry with { Needs = [.. change(entry.Needs)] } : entry
+                ),
+            ],
+        };
+
+    private bool IsCallOfServer(Dependency edge) => edge.From == callerId && edge.Targets.Contains(serverId);
 }

@@ -144,7 +144,13 @@ public sealed record NodeSetting
 /// <param name="At">The location of the setting.</param>
 public sealed record LinkSetting(string From, string To, DependencyStrength? Strength, string? Reason, SourcePosition At)
 {
-    /// <summary>The paths or patterns of routes that require the dependency although their code does not show it.</summary>
+    /// <summary>The item of <see cref="Routes"/> that selects the whole service.</summary>
+    public const string AllRoutes = "*";
+
+    /// <summary>The item of <see cref="Routes"/> that selects the startup of a new instance.</summary>
+    public const string Startup = "start-up";
+
+    /// <summary>The paths or patterns of the routes that get the strength; empty to set that of the calls that the code shows.</summary>
     public ImmutableArray<string> Routes { get; init; } = [];
 }
 

@@ -234,10 +234,6 @@ internal static class SettingsReader
     private static LinkSetting ParseLinkSetting(YamlNode node)
     {
         ValidateKeys(node, "each of 'links'", "from", "to", "strength", "routes", "reason");
-        if (node["routes"] is { } routes && GetOptionalString(node, "strength") is not (null or "hard"))
-        {
-            throw new SettingsException(routes.At, "'routes' requires 'strength: hard'");
-        }
 
         return new LinkSetting(
             GetRequiredString(node, "from"),

@@ -215,6 +215,28 @@ public sealed class CorrectionTests : IDisposable
         Assert.Equal(routes == "", (await RunAsync("scan")).Contains("has no effect", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("start-up", @"down +desk +GET /a, GET /b\s+up +desk +GET /c")]
+    [InlineData("start-up, /b", @"down +desk +GET /a\s+up +desk +GET /b, GET /c")]
+    [InlineData("/b", @"down +desk +GET /a\s+cannot restart +desk")]
+    public async Task A_link_can_remove_routes_and_startup_from_a_dependency(string routes, string expected)
+    {
+        const string Routes = """
+            await Call();
+            app.MapGet("/a", Call);
+            app.MapGet("/b", Call);
+            app.MapGet("/c", () => 1);
+            static Task<string> Call() => new HttpClient().GetStringAsync("https://api.vendor.io");
+            """;
+        new SmallSystem()
+            .Deploy("desk", 2)
+            .AddProgram("desk", "", Routes)
+            .AddFile("spof.yml", $"links: [{{ from: desk, to: api.vendor.io, routes: [{routes}], strength: none }}]")
+            .WriteTo(_folder, "");
+
+        Assert.Matches(expected, await RunAsync("fail", "api.vendor.io"));
+    }
+
     private static SmallSystem CreateMailSystem(params string[] packages) =>
         new SmallSystem()
             .Deploy("desk", 2)

@@ -338,6 +338,30 @@ public sealed class PremiseTests
         Assert.Equal(isUnresolved, (await system.ScanAsync()).FailureModes.UnresolvedCalls is not null);
     }
 
+    [Fact]
+    public async Task A_function_does_not_serve_the_controllers_of_a_program_that_it_references()
+    {
+        const string Controller =
+            """public class OrdersController : ControllerBase { [HttpGet("/orders")] public int Get() => 1; }""";
+        const string Project = """
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
+              <ItemGroup><ProjectReference Include="../desk/desk.csproj" /><PackageReference Include="Amazon.Lambda.Core" Version="2.5.0" /></ItemGroup>
+            </Project>
+            """;
+        var system = new SmallSystem()
+            .AddUsings("desk", "Microsoft.AspNetCore.Mvc")
+            .AddProgram("desk", "builder.Services.AddControllers();", "app.MapControllers();", Controller)
+            .AddFile("admin/admin.csproj", Project)
+            .AddFile("admin/Function.cs", "public class Function { public void Handle() { } }");
+
+        var programs = (await system.ScanAsync())
+            .System.Projects.Where(p => p.Kind != ProjectKind.Library)
+            .OrderBy(p => p.AssemblyName);
+
+        Assert.Equal([false, true], programs.Select(p => p.Entries.Any(entry => entry.Name == "GET /orders")));
+    }
+
     internal static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
         new SmallSystem()
             .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")

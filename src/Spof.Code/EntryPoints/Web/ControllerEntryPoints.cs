@@ -41,7 +41,7 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
         return
         [
             .. from type in _graph.Types.SourceTypes
-            where IsController(type)
+            where IsController(type) && (mapping is not null || !BelongsToOtherProgram(type))
             from action in HandlerInvoker.GetPublicMethods(type)
             where IsAction(action.Method)
             from entry in CreateEntries(type, action, mapping)
@@ -51,6 +51,14 @@ internal sealed class ControllerEntryPoints(WebApplicationModel web)
             },
         ];
     }
+
+    /// <summary>Returns true if the program has no <c>Main</c>, as a function has none, and references the executable of a type.</summary>
+    private bool BelongsToOtherProgram(ClosedType type) =>
+        _graph.Program.Compilations[0].Options.OutputKind == OutputKind.DynamicallyLinkedLibrary
+        && _graph.Program.Compilations.Any(project =>
+            project.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
+            && project.AssemblyName == type.Symbol.ContainingAssembly.Name
+        );
 
     private static bool IsController(ClosedType type)
     {
