@@ -34,7 +34,10 @@ public static class SystemAnalyzer
     public static SystemModel RefineCodeFindings(SystemModel system, ImmutableArray<RuleSetting> rules)
     {
         system = CodePremises.RemoveDenied(system);
-        var isStateIgnored = IsTurnedOff(RuleIds.CriticalState) || IsTurnedOff(RuleIds.StateBlocksScaleOut);
+
+        // Both rules report the same state. A pattern that turns off all system rules does not mean the code rule.
+        var isStateIgnored =
+            IsTurnedOff(RuleIds.CriticalState) || rules.Contains(new(RuleIds.StateBlocksScaleOut, FindingLevel.None));
         var projects = isStateIgnored ? [.. system.Projects.Select(project => project with { State = [] })] : system.Projects;
         system = CodeWitnesses.RemoveUnusedCode(
             DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff)

@@ -165,7 +165,9 @@ public static class CodeRuleFindings
                 var created = CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number);
                 yield return PremisePolicy.Apply(
                     AddWitness(created, witness),
-                    premises.FindAll(finding, witness).Select(answers.Confirm)
+                    same.SelectMany(code => premises.FindAll(code, witness))
+                        .DistinctBy(premise => premise.Statement)
+                        .Select(answers.Confirm)
                 );
             }
         }

@@ -55,10 +55,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                     );
                 }
 
-                if (
-                    !RepeatsFiles(component, node)
-                    || (node.Fallback is not null && graph.Dependencies.Any(d => d.Targets.Contains(id)))
-                )
+                var setsFallback = node.Fallback is not null && graph.Dependencies.Any(d => d.Targets.Contains(id));
+                if (setsFallback || !RepeatsFiles(component, node))
                 {
                     _matches.MarkEffective(node.At);
                 }
@@ -100,7 +98,8 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 .ToHashSet();
             var existing = callerIds.SelectMany(graph.GetDependencies).Where(d => d.Targets.Any(to.Contains)).ToList();
             MarkAsCorrected(graph, existing);
-            if (existing.Count == 0 ? link.Strength is not null : !existing.TrueForAll(d => RepeatsCode(graph, d, link)))
+            var addsDependency = existing.Count == 0 && link.Strength is not null;
+            if (addsDependency || !existing.TrueForAll(d => RepeatsCode(graph, d, link)))
             {
                 _matches.MarkEffective(link.At);
             }

@@ -75,6 +75,8 @@ public sealed class CorrectionTests : IDisposable
     [InlineData("", false)]
     [InlineData("rules: { SPOF4001: { level: note } }", false)]
     [InlineData("rules: { SPOF4001: { level: none } }", true)]
+    [InlineData("rules: { SPOF7060: { level: none } }", true)]
+    [InlineData("rules: { 'SPOF706*': { level: none } }", false)]
     [InlineData(null, true)]
     public async Task Denied_state_blocks_neither_the_advice_nor_the_fix(string? settings, bool isFixed)
     {

@@ -362,6 +362,35 @@ public sealed class PremiseTests
         Assert.Equal([false, true], programs.Select(p => p.Entries.Any(entry => entry.Name == "GET /orders")));
     }
 
+    [Fact]
+    public async Task A_timer_is_followed_through_the_interface_of_a_library_for_another_framework()
+    {
+        const string Library = """
+            public interface IMail { void Send(); }
+            public class Mail : IMail { public void Send() => new System.Net.Http.HttpClient().PostAsync("https://api.vendor.io", null).Wait(); }
+            """;
+        const string Job = """
+            class Job(IMail mail) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken token) { while (true) { mail.Send(); await Task.Delay(1000); } }
+            }
+            """;
+        const string Project =
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>netstandard2.1</TargetFramework></PropertyGroup></Project>""";
+        var system = new SmallSystem()
+            .Deploy("desk", 2)
+            .AddProgram(
+                "desk",
+                "builder.Services.AddSingleton<IMail, Mail>().AddHostedService<Job>();",
+                SmallSystemParts.Plain,
+                Job
+            )
+            .AddLibrary("Post", Library, "desk")
+            .AddFile("Post/Post.csproj", Project);
+
+        Assert.NotNull(await system.GetFindingAsync("SPOF4009"));
+    }
+
     internal static SmallSystem CreateChart(int defaultReplicas, int otherReplicas) =>
         new SmallSystem()
             .AddFile("chart/Chart.yaml", "{ apiVersion: v2, name: desk, version: 1.0.0 }")
