@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Analysis.Premises;
 
 /// <summary>Applies the entries under <c>premises</c> in <c>spof.yml</c>, and records which of them have an effect.</summary>
