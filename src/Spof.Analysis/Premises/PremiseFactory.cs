@@ -125,8 +125,9 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
             ),
         };
 
+    /// <summary>Returns a statement of absence. It is unknown, because a scan can miss calls, routes and probes.</summary>
     public Premise CreatePartialUse(Component caller, string server) =>
-        new(PremiseKind.Dependency, $"no further route of '{caller.Name}' requires '{server}'", PremiseBasis.Read)
+        new(PremiseKind.Dependency, $"no further route of '{caller.Name}' requires '{server}'", PremiseBasis.Unknown)
         {
             Denial = new(
                 "links",

@@ -239,6 +239,15 @@ public sealed class CorrectionTests : IDisposable
         Assert.Matches(expected, await RunAsync("fail", "api.vendor.io"));
     }
 
+    [Fact]
+    public async Task The_absence_of_further_callers_is_not_marked_as_read()
+    {
+        const string Routes = """app.MapGet("/a", () => 1);""" + SmallSystemParts.MailRoute;
+        CreateMailSystem().AddProgram("desk", MailSetup, Routes, SmallSystemParts.MailClient).WriteTo(_folder, "");
+
+        Assert.Matches("unknown +no further route of 'desk'", await RunAsync("explain", "mail"));
+    }
+
     private static SmallSystem CreateMailSystem(params string[] packages) =>
         new SmallSystem()
             .Deploy("desk", 2)
