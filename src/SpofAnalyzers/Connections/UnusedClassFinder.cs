@@ -42,7 +42,7 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
         }
 
         var isUnused = _isUnusedByType.GetOrAdd(type, _ =>
-            IsUndiscoverableByFrameworks(type) && !IsReferenced(type) && !(SearchesAllProjects && LoadsTypesByName())
+            IsUndiscoverableByFrameworks(type) && !IsReferenced(type) && !LoadsTypesByName()
         );
         return isUnused ? type.Name : null;
     }

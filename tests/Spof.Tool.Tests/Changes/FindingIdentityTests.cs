@@ -119,6 +119,10 @@ public sealed class FindingIdentityTests
         false
     )]
     [InlineData("""class Unused { public Task Send() => new HttpClient().GetStringAsync("https://api.adyen.com"); }""", true)]
+    [InlineData(
+        """class Plugin { public Task Send() => new HttpClient().GetStringAsync("https://api.adyen.com"); } static class Loader { public static Type Load(string name) => Type.GetType(name); }""",
+        false
+    )]
     public async Task A_new_call_while_saving_passes_only_in_unused_code(string addition, bool passes)
     {
         const string Setup =
