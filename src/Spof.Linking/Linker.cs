@@ -115,6 +115,7 @@ public static class Linker
                 .. overlay
                     .GetRemarks(linkedTargets)
                     .Concat(selection.Stated.Remarks)
+                    .Concat(matcher.FindRedundantSettings())
                     .Concat(matcher.FindContradictions(selection.AnalyzedDeployments.Select(f => f.Target)))
                     .Concat(options.Remarks)
                     .OrderBy(r => r.At),

@@ -77,6 +77,15 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     /// <summary>Records the program that runs in a component, with that component's configuration applied.</summary>
     public void SetProgram(string id, CodeProject program) => _programsByComponentId[id] = program;
 
+    /// <summary>Changes the <see cref="Programs"/> of a component, which the list of routes and the code findings use.</summary>
+    public void UpdateReportedPrograms(string id, Func<CodeProject, CodeProject> change)
+    {
+        foreach (var (index, deployed) in Programs.Index().Where(pair => pair.Item.ComponentId == id).ToList())
+        {
+            Programs[index] = (id, change(deployed.Program));
+        }
+    }
+
     public CodeProject? GetProgram(Component component) =>
         component.Projects.Length == 1 ? _programsByComponentId.GetValueOrDefault(component.Id) : null;
 

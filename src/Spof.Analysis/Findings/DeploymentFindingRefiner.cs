@@ -167,7 +167,8 @@ internal static class DeploymentFindingRefiner
 
         if (AreKeysSharedByPlatform(deferred.Finding, program))
         {
-            return null;
+            // The platform of a missing module is inferred from its name. CodePremises makes the finding a note.
+            return program.Workload.At.IsGuess ? reportedFinding : null;
         }
 
         if (isActive != true)

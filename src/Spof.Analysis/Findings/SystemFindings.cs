@@ -35,15 +35,13 @@ internal static class SystemFindings
         ];
     }
 
-    /// <summary>Adds to each error and warning the guess without which it may be wrong.</summary>
+    /// <summary>Adds to each finding the guess without which it may be wrong.</summary>
     private static List<Finding> AddConditions(SystemModel system, List<Finding> findings)
     {
         var alternatives = new ProductionAlternatives(system);
         var findingsByTarget = findings.ToLookup(finding => finding.TargetId);
         var premisesByTarget = system.Targets.DistinctBy(t => t.Id).ToDictionary(t => t.Id, t => new PremiseFinder(system, t));
-        return findings.ConvertAll(finding =>
-            finding is { TargetRole: TargetRole.Analyzed, Level: > FindingLevel.Note } ? AddCondition(finding) : finding
-        );
+        return findings.ConvertAll(finding => finding is { TargetRole: TargetRole.Analyzed } ? AddCondition(finding) : finding);
 
         Finding AddCondition(Finding finding)
         {
@@ -70,9 +68,18 @@ internal static class SystemFindings
         return
         [
             .. from finding in InMemoryStateRule.MergeWithSingleInstanceFindings([.. findings])
-            where !finding.Premises.Any(answers.IsDenied)
-            select PremisePolicy.Apply(finding with { Premises = [] }, finding.Premises.Select(answers.Confirm)),
+            where !finding.Premises.Any(premise => answers.IsDenied(premise, FindRepository(finding)))
+            select PremisePolicy.Apply(
+                finding with
+                {
+                    Premises = [],
+                },
+                finding.Premises.Select(premise => answers.Confirm(premise, FindRepository(finding)))
+            ),
         ];
+
+        string? FindRepository(Finding finding) =>
+            target.Index.Target.Components.FirstOrDefault(component => component.Id == finding.NodeId)?.Repository;
     }
 
     /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>

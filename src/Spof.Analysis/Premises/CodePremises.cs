@@ -153,13 +153,22 @@ internal sealed class CodePremises(SystemModel system)
                 );
     }
 
-    /// <summary>Returns true for the default keys of a program without a known workload, which a missing module may run on App Service.</summary>
-    private bool MayUnreadModuleShareKeys(CodeFinding finding) =>
-        finding.Properties.UsesDefaultKeys
-        && system.Gaps.Any(gap => gap.MayHideAzureResources)
-        && !system
+    /// <summary>Returns true for the default keys of a program that a missing module may run on App Service.</summary>
+    private bool MayUnreadModuleShareKeys(CodeFinding finding)
+    {
+        if (!finding.Properties.UsesDefaultKeys)
+        {
+            return false;
+        }
+
+        var state = new CriticalStateFinder(system.Projects);
+        var workloads = system
             .AnalyzedTargets.SelectMany(target => target.Components)
             .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))
-            .SelectMany(new CriticalStateFinder(system.Projects).GetProjects)
-            .Any(project => project.Id == finding.ProjectId);
+            .Where(component => state.GetProjects(component).Any(project => project.Id == finding.ProjectId))
+            .ToList();
+        return workloads.Count == 0
+            ? system.Gaps.Any(gap => gap.MayHideAzureResources)
+            : workloads.TrueForAll(workload => workload.Cloud is { SharesDataProtectionKeys: true });
+    }
 }

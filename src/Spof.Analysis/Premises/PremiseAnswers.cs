@@ -27,9 +27,15 @@ internal sealed class PremiseAnswers(ImmutableArray<PremiseSetting> settings)
 
     public bool IsDenied(Premise premise) => TryApply(premise, isTrue: false);
 
+    /// <summary>Also applies the entries of the repository that the premise is about, in a merged system.</summary>
+    public bool IsDenied(Premise premise, string? repository) => TryApply(premise, isTrue: false, repository);
+
     /// <summary>Returns an open premise as confirmed if the user confirms it; otherwise, unchanged.</summary>
-    public Premise Confirm(Premise premise) =>
-        premise.IsOpen && TryApply(premise, isTrue: true) ? premise with { Basis = PremiseBasis.Confirmed } : premise;
+    public Premise Confirm(Premise premise) => Confirm(premise, repository: null);
+
+    /// <inheritdoc cref="IsDenied(Premise, string)"/>
+    public Premise Confirm(Premise premise, string? repository) =>
+        premise.IsOpen && TryApply(premise, isTrue: true, repository) ? premise with { Basis = PremiseBasis.Confirmed } : premise;
 
     /// <summary>Returns a remark for each unused entry, with the line that sets a similar premise. The text of an entry may hold a secret.</summary>
     public IEnumerable<SettingRemark> DescribeUnused(IEnumerable<Premise> premises)
@@ -61,9 +67,17 @@ internal sealed class PremiseAnswers(ImmutableArray<PremiseSetting> settings)
     private static string Normalize(string statement) =>
         SafeText.MakeSafe(statement.Replace("'", "", StringComparison.Ordinal), MaxStatementLength);
 
-    private bool TryApply(Premise premise, bool isTrue)
+    private bool TryApply(Premise premise, bool isTrue, string? repository = null)
     {
-        if (_settingsByStatement[Normalize(premise.Statement)].FirstOrDefault(s => s.IsTrue == isTrue) is not { } setting)
+        // A merge prefixes the name of each component with that of its repository.
+        var statement = repository is null
+            ? premise.Statement
+            : premise.Statement.Replace($"'{repository}/", "'", StringComparison.Ordinal);
+        var setting = _settingsByStatement[Normalize(statement)]
+            .FirstOrDefault(s =>
+                s.IsTrue == isTrue && ((isTrue && repository is null) || s.Repository is null || s.Repository == repository)
+            );
+        if (setting is null)
         {
             return false;
         }

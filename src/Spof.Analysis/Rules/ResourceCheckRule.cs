@@ -91,10 +91,13 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             _ => new(FindingEffect.Weakness),
         };
 
-    private static Premise? FindPremise(Component component, ConceptCheck check) =>
-        check is { Kind: CheckKind.WrongPort or CheckKind.MissingSessionAffinity, At.IsGuess: true }
-            ? new(PremiseKind.Dependency, $"'{component.Name}' {check.Problem}", PremiseBasis.Unknown, check.At.At)
+    private static Premise? FindPremise(Component component, ConceptCheck check)
+    {
+        var basis = check.At.IsGuess ? PremiseBasis.Unknown : PremiseBasis.Read;
+        return check.Kind is CheckKind.WrongPort or CheckKind.MissingSessionAffinity
+            ? new(PremiseKind.Dependency, $"'{component.Name}' {check.Problem}", basis, check.At.At)
             : null;
+    }
 
     private string? FindMitigation(Component component, ConceptCheck check) =>
         IsReportedElsewhere(component, check) ? "another finding reports the outage" : null;

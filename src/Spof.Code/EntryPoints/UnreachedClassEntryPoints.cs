@@ -55,6 +55,7 @@ internal static class UnreachedClassEntryPoints
             .Types.SourceTypes.Where(type => type.IsConcrete && !graph.ReachedTypes.Contains(type.Definition))
             .Where(type => typesNamedInSetupCalls.Contains(type.Definition) || IsDiscoverable(type, graph))
             .Where(type => !type.Supertypes.Any(IsExcludedSupertype) && CanUseServices(type, graph))
+            .Where(type => !InterceptorIntrinsics.IsUnusedInterceptor(type, graph))
             .ToList();
         var schemaTypes = graph
             .Log.StartupCalls.Where(call =>

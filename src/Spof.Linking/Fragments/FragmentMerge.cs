@@ -49,9 +49,13 @@ public static class FragmentMerge
             Gaps = [.. gaps],
             Remarks = [.. systems.SelectMany(s => s.Remarks), .. unmatchedRules],
             Assumptions = [.. systems.SelectMany(s => s.Assumptions).Distinct()],
-
-            // A denial could also remove a finding about a workload of the same name in another repository.
-            PremiseSettings = [.. systems.SelectMany(s => s.PremiseSettings).Where(setting => setting.IsTrue)],
+            PremiseSettings =
+            [
+                .. all.SelectMany(
+                    f => f.Body.System.PremiseSettings,
+                    (f, setting) => setting with { Repository = f.Head.Repository }
+                ),
+            ],
             Projects = [.. systems.SelectMany(s => s.Projects)],
             CodeFindings =
             [

@@ -20,6 +20,8 @@ internal sealed class ProjectMatcher
     private readonly HashSet<ContainerDeclaration> _vacantContainers = new(ReferenceEqualityComparer.Instance);
 
     private readonly Dictionary<ContainerDeclaration, SettingRemark> _contradictions = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<ContainerDeclaration, bool> _isStatedMatchKnown = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<string> _overruledProjectPaths = [];
 
     /// <summary>Matches the containers of all targets.</summary>
     /// <param name="projects">All projects of the repository.</param>
@@ -79,6 +81,13 @@ internal sealed class ProjectMatcher
             .Select(_contradictions.GetValueOrDefault)
             .OfType<SettingRemark>()
             .DistinctBy(remark => remark.At);
+
+    /// <summary>Returns a remark for each <c>programs</c> setting that only repeats what the files show.</summary>
+    public IEnumerable<SettingRemark> FindRedundantSettings() =>
+        from pair in _isStatedMatchKnown
+        group pair.Value by _matches[pair.Key]!.Project.Path into joins
+        where joins.All(isKnown => isKnown) && !_overruledProjectPaths.Contains(joins.Key)
+        select _stated.DescribeRedundancy(joins.Key);
 
     private static bool IsCertain(DeployedProject match) => match.Evidence.All(e => !e.IsGuess);
 
@@ -148,17 +157,28 @@ internal sealed class ProjectMatcher
     )
     {
         var stated = _stated.Match(workload, container);
-        if (stated is not null || _projects.IsEmpty || container.IsInitContainer)
+        if (_projects.IsEmpty || container.IsInitContainer)
         {
             return stated;
         }
 
         var matcher = new ContainerMatcher(workload, container, _projects, _images, sharedWords);
         var match = matcher.Match();
+        if (stated is not null)
+        {
+            _isStatedMatchKnown[container] = match?.Project.Path == stated.Project.Path && IsCertain(match);
+            return stated;
+        }
+
         var isOverruled = match is not null && _stated.Contains(match.Project);
         if (match is null && IsServiceContainer(workload, container) && !matcher.RunsSomethingElse)
         {
             _vacantContainers.Add(container);
+        }
+
+        if (isOverruled)
+        {
+            _overruledProjectPaths.Add(match!.Project.Path);
         }
 
         if (isOverruled && IsCertain(match!))

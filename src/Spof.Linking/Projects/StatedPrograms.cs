@@ -41,6 +41,13 @@ internal sealed class StatedPrograms
             IsError: false
         );
 
+    public SettingRemark DescribeRedundancy(string projectPath) =>
+        new(
+            _positionsByProjectPath[projectPath],
+            $"'programs' has no effect: the files already show where {projectPath} runs",
+            IsError: false
+        );
+
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container)
     {
         if (!_byWorkloadId.TryGetValue(workload.Id, out var stated))

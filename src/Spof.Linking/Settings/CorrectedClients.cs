@@ -16,13 +16,10 @@ internal sealed class CorrectedClients
     /// <summary>Gives the calls of each recorded client the strength of its remaining dependencies.</summary>
     public void UpdatePrograms(TargetGraph graph)
     {
-        foreach (var (index, (callerId, program)) in graph.Programs.Index().ToList())
+        foreach (var (callerId, clientIds) in _clientIdsByCallerId.Where(pair => graph.FindComponent(pair.Key) is not null))
         {
-            if (_clientIdsByCallerId.TryGetValue(callerId, out var clientIds) && graph.FindComponent(callerId) is not null)
-            {
-                var strengths = clientIds.ToDictionary(id => id, id => FindStrength(graph.GetDependencies(callerId), id));
-                graph.Programs[index] = (callerId, Update(program, strengths));
-            }
+            var strengths = clientIds.ToDictionary(id => id, id => FindStrength(graph.GetDependencies(callerId), id));
+            graph.UpdateReportedPrograms(callerId, program => Update(program, strengths));
         }
     }
 

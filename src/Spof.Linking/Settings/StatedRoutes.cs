@@ -38,6 +38,9 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
             Chain: []
         );
         graph.SetProgram(callerId, Update(Program, pattern, calls => calls.Prepend(call)));
+        graph.UpdateReportedPrograms(callerId, program =>
+            Update(program, pattern, calls => calls.Prepend(call with { Dependency = graph.FindComponent(serverId)!.Name }))
+        );
         graph.AddDependency(edge with { CodeDependencyIds = [call.Dependency] });
         return true;
     }
@@ -63,10 +66,8 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
         }
 
         graph.SetProgram(callerId, Update(Program, pattern, calls => calls.Select(WeakenCall)));
-        var index = graph.Programs.FindIndex(deployed => deployed.ComponentId == callerId);
-        graph.Programs[index] = (
-            callerId,
-            Update(graph.Programs[index].Program, pattern, calls => calls.Select(WeakenCall).Where(call => !call.IsDisabled))
+        graph.UpdateReportedPrograms(callerId, program =>
+            Update(program, pattern, calls => calls.Select(WeakenCall).Where(call => !call.IsDisabled))
         );
         return true;
 

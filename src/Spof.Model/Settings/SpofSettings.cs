@@ -158,7 +158,11 @@ public sealed record LinkSetting(string From, string To, DependencyStrength? Str
 /// <param name="Statement">The premise as reports print it. Quotation marks are optional.</param>
 /// <param name="IsTrue">True to confirm the premise; false to deny it, which removes the findings that require it.</param>
 /// <param name="At">The location of the setting.</param>
-public sealed record PremiseSetting(string Statement, bool IsTrue, SourcePosition At);
+public sealed record PremiseSetting(string Statement, bool IsTrue, SourcePosition At)
+{
+    /// <summary>In a merged system, the repository of the entry. Its denial applies only to the components of that repository.</summary>
+    public string? Repository { get; init; }
+}
 
 /// <summary>The workloads that run a project, as the user states them in <c>spof.yml</c>.</summary>
 /// <param name="Project">The assembly name or path of the project.</param>

@@ -6,6 +6,9 @@ namespace SpofAnalyzers.Connections;
 /// </summary>
 internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
+    /// <summary>EF Core calls only the interceptors that the program adds.</summary>
+    private const string InterceptorNamespace = "Microsoft.EntityFrameworkCore.Diagnostics";
+
     /// <summary>The calls with which a program or a container finds classes that no code mentions.</summary>
     private static readonly string[] ReflectionCallPatterns = ["*Assembl*", "*Types", "CreateInstance", "Scan"];
 
@@ -19,6 +22,14 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
 
     private IEnumerable<SyntaxTree> AllTrees =>
         SearchesAllProjects ? context.Sources.AllCompilations.SelectMany(c => c.SyntaxTrees) : trees;
+
+    /// <summary>Returns true if the code mentions a class, or may find it by reflection.</summary>
+    public static bool MayCreate(string className, IEnumerable<SyntaxTree> trees, CancellationToken cancellationToken) =>
+        trees.Any(tree =>
+            ClientTypeReferences.IsReferencedOrRegistered(className, [tree], cancellationToken)
+            || UsesReflection(tree, cancellationToken)
+            || LoadsTypesByName(tree, cancellationToken)
+        );
 
     /// <summary>Returns the name of the class that contains the node if that class is unused; otherwise, null.</summary>
     public string? FindUnusedContainingClass(SyntaxNode node)
@@ -49,15 +60,20 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
 
     /// <summary>A registration is a use if other code can obtain the class through an interface.</summary>
     private bool IsReferenced(INamedTypeSymbol type) =>
-        type.Interfaces.IsEmpty
+        type.AllInterfaces.IsEmpty
             ? ClientTypeReferences.IsAnyReferenced([type.Name], AllTrees, cancellationToken)
             : ClientTypeReferences.IsReferencedOrRegistered(type.Name, AllTrees, cancellationToken);
 
     private bool IsUndiscoverableByFrameworks(INamedTypeSymbol type) =>
-        type is { IsStatic: false, BaseType.SpecialType: SpecialType.System_Object }
+        type is { IsStatic: false, BaseType: { } baseType }
+        && (baseType.SpecialType == SpecialType.System_Object || baseType.IsInNamespace(InterceptorNamespace))
         && (
-            type.Interfaces.IsEmpty
-            || (SearchesAllProjects && !type.AllInterfaces.Any(MayBeScannedByPackage) && !UsesReflection())
+            type.AllInterfaces.IsEmpty
+            || (
+                (SearchesAllProjects || type.AllInterfaces.All(contract => contract.IsInNamespace(InterceptorNamespace)))
+                && !type.AllInterfaces.Any(MayBeScannedByPackage)
+                && !UsesReflection()
+            )
         )
         && type.GetAttributes().IsEmpty
         && !LibraryUsage.IsFoundByConvention(type, context)
@@ -69,21 +85,25 @@ internal sealed class UnusedClassFinder(FactContext context, IReadOnlyList<Synta
         var isInFramework =
             contract.IsInNamespace("System")
             || contract.IsInNamespace("Microsoft.Extensions")
+            || contract.IsInNamespace(InterceptorNamespace)
             || contract.IsInNamespace("Microsoft.AspNetCore");
         return isInFramework
             ? contract.IsInNamespace("Microsoft.AspNetCore.Razor") || contract.IsInNamespace("Microsoft.AspNetCore.Components")
             : contract.DeclaringSyntaxReferences.IsEmpty;
     }
 
-    /// <summary>Returns true if the code calls <c>GetType</c> with a name, which a setting can supply.</summary>
-    private bool LoadsTypesByName() =>
-        _loadsTypesByName ??= AllTrees
-            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).GetCalls("GetType"))
-            .Any(call => call.ArgumentList.Arguments.Count > 0);
+    private bool LoadsTypesByName() => _loadsTypesByName ??= AllTrees.Any(tree => LoadsTypesByName(tree, cancellationToken));
 
     private bool UsesReflection() =>
-        _usesReflection ??= AllTrees.Any(tree =>
-            IdentifierSearch.FindIdentifiers("Assembly", tree, cancellationToken).Any()
-            || SyntaxNameIndex.Get(tree, cancellationToken).FindCallNames(ReflectionCallPatterns).Any()
-        );
+        _usesReflection ??= context
+            .Sources.AllCompilations.SelectMany(compilation => compilation.SyntaxTrees)
+            .Any(tree => UsesReflection(tree, cancellationToken));
+
+    /// <summary>Returns true if the code calls <c>GetType</c> with a name, which a setting can supply.</summary>
+    private static bool LoadsTypesByName(SyntaxTree tree, CancellationToken cancellationToken) =>
+        SyntaxNameIndex.Get(tree, cancellationToken).GetCalls("GetType").Any(call => call.ArgumentList.Arguments.Count > 0);
+
+    private static bool UsesReflection(SyntaxTree tree, CancellationToken cancellationToken) =>
+        IdentifierSearch.FindIdentifiers("Assembly", tree, cancellationToken).Any()
+        || SyntaxNameIndex.Get(tree, cancellationToken).FindCallNames(ReflectionCallPatterns).Any();
 }

@@ -118,6 +118,10 @@ public sealed class FindingIdentityTests
         """partial class Store { protected override void OnConfiguring(DbContextOptionsBuilder options) => SavingChanges += (_, _) => new HttpClient().GetStringAsync("https://api.adyen.com").Wait(); }""",
         false
     )]
+    [InlineData(
+        """class Unused : SaveChangesInterceptor { public override async ValueTask<int> SavedChangesAsync(SaveChangesCompletedEventData data, int result, CancellationToken token) => (await new HttpClient().GetStringAsync("https://api.adyen.com")).Length; }""",
+        true
+    )]
     [InlineData("""class Unused { public Task Send() => new HttpClient().GetStringAsync("https://api.adyen.com"); }""", true)]
     [InlineData(
         """class Plugin { public Task Send() => new HttpClient().GetStringAsync("https://api.adyen.com"); } static class Loader { public static Type Load(string name) => Type.GetType(name); }""",

@@ -214,6 +214,10 @@ public sealed class CorrectionTests : IDisposable
         var up = Regex.Match(await RunAsync("fail", "mail"), @"up +desk +(GET /\w)");
 
         Assert.Equal(firstRouteThatStaysUp ?? "", up.Groups[1].Value);
+        Assert.Equal(
+            firstRouteThatStaysUp == "GET /b",
+            (await RunAsync("routes", "--format", "csv")).Contains("GET /a,mail,hard", StringComparison.Ordinal)
+        );
         Assert.Equal(routes == "", (await RunAsync("scan")).Contains("has no effect", StringComparison.Ordinal));
     }
 
@@ -246,6 +250,21 @@ public sealed class CorrectionTests : IDisposable
         CreateMailSystem().AddProgram("desk", MailSetup, Routes, SmallSystemParts.MailClient).WriteTo(_folder, "");
 
         Assert.Matches("unknown +no further route of 'desk'", await RunAsync("explain", "mail"));
+    }
+
+    [Theory]
+    [InlineData(", command: [dotnet, desk.dll]", true)]
+    [InlineData("", false)]
+    public async Task A_stated_program_is_redundant_if_the_files_show_it(string command, bool isRedundant)
+    {
+        var spec = "spec: { template: { spec: { containers: [{ name: main, image: acme/other" + command + " }] } } }";
+        new SmallSystem()
+            .AddObject("apps/v1", "Deployment", "front", spec)
+            .AddProgram("desk", "", SmallSystemParts.Plain)
+            .AddFile("spof.yml", "programs: [{ project: desk, runsIn: [front] }]")
+            .WriteTo(_folder, "");
+
+        Assert.Equal(isRedundant, (await RunAsync("scan")).Contains("'programs' has no effect", StringComparison.Ordinal));
     }
 
     private static SmallSystem CreateMailSystem(params string[] packages) =>

@@ -467,6 +467,32 @@ public sealed class MergeTests
         );
     }
 
+    [Theory]
+    [InlineData("front", false)]
+    [InlineData("other", true)]
+    public async Task A_denied_premise_applies_only_to_the_repository_that_denies_it(string denying, bool isReported)
+    {
+        const string Denial =
+            "premises: [{ deny: 'desk runs a SignalR hub on 2 instances without session affinity, so connections fail with 404' }]";
+        var front = AddIngress(new SmallSystem().Deploy("desk", 2), "desk", "/")
+            .AddProgram(
+                "desk",
+                "builder.Services.AddSignalR();",
+                """app.MapHub<Chat>("/chat");""",
+                "class Chat : Microsoft.AspNetCore.SignalR.Hub;"
+            );
+        var other = CreateSingleInstance("till");
+        (denying == "front" ? front : other).AddFile("spof.yml", Denial);
+        using var repositories = new RepositorySet().AddRepository("front", front).AddRepository("other", other);
+
+        var merged = await repositories.MergeAsync();
+
+        Assert.Equal(
+            isReported,
+            merged.Findings.Any(finding => finding.Message.Contains("without session affinity", StringComparison.Ordinal))
+        );
+    }
+
     private static SmallSystem CreateRatesLibrary() =>
         new SmallSystem()
             .AddFile(

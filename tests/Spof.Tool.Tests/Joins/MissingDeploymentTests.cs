@@ -129,6 +129,7 @@ public sealed class MissingDeploymentTests
 
     [Theory]
     [InlineData("module site 'br:example.com/site:1' = { name: 'site' }", FindingLevel.Note)]
+    [InlineData("module site 'br/acme:app-service:v1' = { name: 'site', params: { appName: 'desk' } }", FindingLevel.Note)]
     [InlineData("", FindingLevel.Warning)]
     public async Task A_missing_module_may_share_the_keys_of_a_program(string module, FindingLevel expected)
     {

@@ -14,7 +14,7 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
 
     private List<ClosedType> Interceptors =>
         field ??= [
-            .. graph.Types.SourceTypes.Where(type => type.IsConcrete && (InterceptsSaving(type) || InterceptsQueries(type))),
+            .. graph.Types.SourceTypes.Where(type => type.IsConcrete && IsInterceptor(type) && !IsUnusedInterceptor(type, graph)),
         ];
 
     /// <summary>The type of each argument of <c>AddInterceptors</c>.</summary>
@@ -56,6 +56,17 @@ internal sealed class InterceptorIntrinsics(CallGraph graph) : IIntrinsic
 
         return null;
     }
+
+    /// <summary>Returns true for an interceptor that the program cannot have added to a context.</summary>
+    public static bool IsUnusedInterceptor(ClosedType type, CallGraph graph) =>
+        IsInterceptor(type)
+        && !SpofAnalyzers.Connections.UnusedClassFinder.MayCreate(
+            type.Name,
+            graph.Program.Trees,
+            graph.Program.CancellationToken
+        );
+
+    private static bool IsInterceptor(ClosedType type) => InterceptsSaving(type) || InterceptsQueries(type);
 
     private static bool InterceptsSaving(ClosedType type) => type.FindLibraryType("ISaveChangesInterceptor") is not null;
 
