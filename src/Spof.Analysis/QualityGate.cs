@@ -158,6 +158,11 @@ public static class QualityGate
                 : $"Nothing to analyze: no input could be read. Run 'spof doctor' to list the problems ({system.Gaps.Length}).";
         }
 
+        if (system.Projects.IsEmpty && analyzedTargets.Count == 0 && !system.AnalyzedTargets.Any())
+        {
+            return "Nothing to analyze: there is no C# project, and no deployment is production.";
+        }
+
         return analyzedTargets.Count > 0 && analyzedTargets.All(t => t.EntryPoints.IsEmpty)
             ? "Nothing to analyze: no entry point was found. Add one under 'entryPoints' in spof.yml."
             : null;

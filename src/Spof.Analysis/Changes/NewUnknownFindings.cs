@@ -107,7 +107,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             && diff.FindBaselineComponent(component)?.Usage != ComponentUsage.Required;
     }
 
-    /// <summary>Reports a new third party that requests may require. Its own finding is only a note.</summary>
+    /// <summary>Reports a new or formerly optional third party that requests may require. Its own finding is only a note.</summary>
     private IEnumerable<ChangeFinding> FindNewPossibleThirdParties()
     {
         var added = diff.Components.Where(c =>
@@ -116,6 +116,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         );
         List<BaselineComponent> removed = [.. diff.Baseline.Components.Where(c => !diff.FindCurrentComponents(c).Any())];
         return from component in RemoveRenamed(added, removed, c => c.Facts, c => c.Kind)
+                .Concat(diff.Components.Where(WasOptional))
             from call in component
                 .Target.GetIncomingDependencies(component.Facts.Id)
                 .Where(d => MayBeRequired(d, component))
@@ -130,6 +131,10 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
                 call.Evidence
             );
     }
+
+    private bool WasOptional(ComponentState server) =>
+        server.Facts.Usage == ComponentUsage.Unknown
+        && diff.FindBaselineComponent(server) is { Kind: ComponentKind.ThirdParty, Usage: ComponentUsage.Optional };
 
     private static bool MayBeRequired(Dependency call, ComponentState server) =>
         server.Facts.Usage == ComponentUsage.Unknown

@@ -131,7 +131,8 @@ internal sealed class CodeWitnesses
     /// </summary>
     public bool IsDependencyDenied(CodeFinding finding)
     {
-        if (!WeaknessIndex.IsAboutClient(finding.RuleId))
+        var isAboutStartup = finding.RuleId == RuleIds.RedisBlocksStartup;
+        if (!isAboutStartup && !WeaknessIndex.IsAboutClient(finding.RuleId))
         {
             return false;
         }
@@ -140,7 +141,10 @@ internal sealed class CodeWitnesses
         return usages.Exists(usage => usage.IsDenied)
             && usages
                 .SelectMany(usage => usage.Uses)
-                .All(use => IsAboutRetries(finding) && use.Need.Level == DependencyStrength.Soft);
+                .Where(use =>
+                    !isAboutStartup || use.Entry.Kind == EntryKind.Startup || use.Need.Level == DependencyStrength.Start
+                )
+                .All(use => (isAboutStartup || IsAboutRetries(finding)) && use.Need.Level == DependencyStrength.Soft);
     }
 
     private static bool IsAboutHttpClient(CodeFinding finding) =>

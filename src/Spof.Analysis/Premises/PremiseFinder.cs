@@ -26,7 +26,8 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
             where row.Weaknesses.Contains(finding.Fingerprint) && WeaknessIndex.IsAboutClient(finding.RuleId)
             from premise in Create(assessment, row.TargetId)!.FindUses(row)
             select premise;
-        var others = Create(assessment, finding.TargetId)?.FindAll(finding) ?? serverUses;
+        var finder = Create(assessment, finding.TargetId);
+        var others = finder?.FindAll(finding).Concat(finder.FindOtherPlacements(finding)) ?? serverUses;
         return finding.Premises.Concat(others).DistinctBy(premise => premise.Statement).Select(PremiseAnswers.AddEntries);
     }
 
@@ -125,6 +126,13 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
             && call.Phase.HasFlag(UsagePhases.Startup)
             && call.Targets.Contains(server.Id)
         select _factory.CreateStartupUse(FindOwner(call.From)!, server, call.Evidence.FirstOrDefault()?.At);
+
+    /// <summary>A named zone stays a single point of failure while any component is confined to it.</summary>
+    private IEnumerable<Premise> FindOtherPlacements(Finding finding) =>
+        from component in target.Components
+        where finding.Class == FailureClass.Zone && component.CanFail
+        where component.Placements.Any(placement => placement.Shares is [var only] && only.DomainId == finding.NodeId)
+        select _factory.CreatePlacement(component, FailureDomainKind.Zone, finding.Verdict);
 
     private IEnumerable<Premise> FindCauses(Finding finding)
     {

@@ -158,6 +158,11 @@ internal sealed class EntryDependencyResolver
                     : ApplyStartupCalls(dependency, uses.Select(use => use.Need));
             }
 
+            if (uses.Length == 0 && dependency.Callers == ClientCallers.None && IsUsedOnlyByExplicitCalls(dependency))
+            {
+                return dependency with { Strength = DependencyStrength.Soft, Phase = UsagePhases.Background, Unknowns = [] };
+            }
+
             if (uses.Length == 0 && !MayBeCalledByLibrary(dependency))
             {
                 return MarkAsUncalled(dependency);

@@ -16,6 +16,16 @@ internal sealed class StatedPrograms
         foreach (var setting in settings)
         {
             var project = FindProject(setting, projects);
+            if (
+                settings.FirstOrDefault(other =>
+                    other.Workloads.IsEmpty != setting.Workloads.IsEmpty && FindProject(other, projects) == project
+                ) is
+                { } opposite
+            )
+            {
+                throw new SettingsException(opposite.At, $"'programs': this entry contradicts line {setting.At.Line}");
+            }
+
             _positionsByProjectPath[project.Path] = setting.At;
             foreach (var id in setting.Workloads.SelectMany(name => FindWorkloadIds(name, setting.At, targets)))
             {

@@ -31,7 +31,11 @@ internal sealed class CorrectedClients
         return program with
         {
             Entries = [.. program.Entries.Select(entry => entry with { Needs = [.. entry.Needs.SelectMany(UpdateCall)] })],
-            DeniedDependencies = [.. strengths.Keys.Where(id => strengths[id] is null or DependencyStrength.Soft)],
+            DeniedDependencies =
+            [
+                .. program.DeniedDependencies,
+                .. strengths.Keys.Where(id => strengths[id] is null or DependencyStrength.Soft),
+            ],
         };
 
         IEnumerable<ProgramEntryDependency> UpdateCall(ProgramEntryDependency call) =>

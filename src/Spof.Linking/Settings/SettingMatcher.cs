@@ -118,7 +118,8 @@ internal sealed class SettingMatcher
         {
             if (link.Routes.FirstOrDefault(route => !IsMatched(link.At, route)) is { } route)
             {
-                yield return new(link.At, $"'links': '{link.From}' has no route '{route}' to change; 'spof routes' lists them");
+                var condition = link.Strength == DependencyStrength.Hard ? "" : $" that calls '{link.To}'";
+                yield return new(link.At, $"'links': '{link.From}' has no route '{route}'{condition}; 'spof routes' lists them");
             }
         }
 
@@ -126,8 +127,8 @@ internal sealed class SettingMatcher
         {
             if (link.Strength is not null)
             {
-                const string Text = "'links' has no effect: the code shows this dependency. To add routes to it, set 'routes'";
-                yield return new(link.At, Text, IsError: false);
+                var hint = link.Routes.IsEmpty ? ". To add routes to it, set 'routes'" : "";
+                yield return new(link.At, $"'links' has no effect: the code shows this dependency{hint}", IsError: false);
                 continue;
             }
 

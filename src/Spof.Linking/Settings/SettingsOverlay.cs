@@ -76,7 +76,9 @@ internal sealed class SettingsOverlay(SpofSettings settings)
     {
         // Add the hosts again, so that a linked host remains even if a 'nodes' pattern ignored it.
         AddLinkedExternalHosts(graph);
-        foreach (var link in settings.Links)
+
+        // A route that the user states to require a server keeps it, whatever a broader entry states.
+        foreach (var link in settings.Links.OrderBy(link => link is { Strength: DependencyStrength.Hard, Routes.IsEmpty: false }))
         {
             var evidence = CreateLinkEvidence(link);
             var from = ResolveComponentIds(graph, link.At, link.From).ToHashSet(StringComparer.Ordinal);
@@ -225,6 +227,11 @@ internal sealed class SettingsOverlay(SpofSettings settings)
         foreach (var (callerId, serverId, pattern) in calls)
         {
             var routes = new StatedRoutes(graph, callerId, serverId);
+            if (link.Strength != DependencyStrength.Hard || !routes.IsRequired(pattern))
+            {
+                _matches.MarkEffective(link.At);
+            }
+
             var isMatched =
                 link.Strength == DependencyStrength.Hard
                     ? routes.Require(pattern, CreateLinkEvidence(link))
@@ -234,8 +241,6 @@ internal sealed class SettingsOverlay(SpofSettings settings)
                 _matches.MarkMatched(link.At, pattern);
             }
         }
-
-        _matches.MarkEffective(link.At);
     }
 
     /// <summary>Returns true if a link makes a dependency on a server without code hard, and the code shows that for all its calls.</summary>

@@ -8,6 +8,24 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
 {
     private CodeProject? Program => graph.GetProgram(graph.FindComponent(callerId)!);
 
+    /// <summary>Returns true if a pattern matches routes, and the files show that all of them require the server.</summary>
+    public bool IsRequired(string pattern)
+    {
+        var clientIds = graph
+            .GetDependencies(callerId)
+            .Where(edge =>
+                IsCallOfServer(edge) && edge.Strength == DependencyStrength.Hard && edge.Evidence.GetBasis() == PremiseBasis.Read
+            )
+            .SelectMany(edge => edge.CodeDependencyIds)
+            .ToHashSet();
+        var routes = Program?.Entries.Where(entry => IsSelected(entry, pattern)).ToList() ?? [];
+        return pattern != LinkSetting.AllRoutes
+            && routes.Count > 0
+            && routes.TrueForAll(route =>
+                route.Needs.Any(call => call.Level == DependencyStrength.Hard && clientIds.Contains(call.Dependency))
+            );
+    }
+
     /// <summary>Makes the routes that match a pattern require the server. Returns false if none matches.</summary>
     public bool Require(string pattern, Evidence evidence)
     {
@@ -49,13 +67,14 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
     public bool Weaken(string pattern, bool isRemoved)
     {
         var edges = graph.GetDependencies(callerId).Where(IsCallOfServer).ToList();
+        var clientIds = edges.SelectMany(edge => edge.CodeDependencyIds).ToHashSet();
         if (pattern == LinkSetting.Startup)
         {
             graph.ReplaceDependencies(edge => IsCallOfServer(edge) ? RemoveStartupPhase(edge) : edge);
+            graph.UpdateReportedPrograms(callerId, WeakenReportedCalls);
             return edges.Exists(edge => edge.Phase.HasFlag(UsagePhases.Startup));
         }
 
-        var clientIds = edges.SelectMany(edge => edge.CodeDependencyIds).ToHashSet();
         if (
             Program?.Entries.Any(entry =>
                 IsSelected(entry, pattern) && entry.Needs.Any(call => clientIds.Contains(call.Dependency))
@@ -66,10 +85,14 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
         }
 
         graph.SetProgram(callerId, Update(Program, pattern, calls => calls.Select(WeakenCall)));
-        graph.UpdateReportedPrograms(callerId, program =>
-            Update(program, pattern, calls => calls.Select(WeakenCall).Where(call => !call.IsDisabled))
-        );
+        graph.UpdateReportedPrograms(callerId, WeakenReportedCalls);
         return true;
+
+        CodeProject WeakenReportedCalls(CodeProject program) =>
+            Update(program, pattern, calls => calls.Select(WeakenCall).Where(call => !call.IsDisabled)) with
+            {
+                DeniedDependencies = [.. program.DeniedDependencies.Union(clientIds)],
+            };
 
         ProgramEntryDependency WeakenCall(ProgramEntryDependency call) =>
             clientIds.Contains(call.Dependency)
@@ -86,7 +109,9 @@ internal sealed class StatedRoutes(TargetGraph graph, string callerId, string se
         edge.Phase == UsagePhases.Startup ? null : edge with { Phase = edge.Phase & ~UsagePhases.Startup };
 
     private static bool IsSelected(ProgramEntry entry, string pattern) =>
-        RouteGroupSplitter.IsRequestHandler(entry) && RouteGroupSplitter.MatchesRoute(pattern, entry.Name);
+        pattern == LinkSetting.Startup
+            ? entry.Kind == EntryKind.Startup
+            : RouteGroupSplitter.IsRequestHandler(entry) && RouteGroupSplitter.MatchesRoute(pattern, entry.Name);
 
     private static CodeProject Update(
         CodeProject program,

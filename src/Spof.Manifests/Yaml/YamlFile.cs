@@ -16,5 +16,7 @@ public sealed record YamlFile(string Path, IReadOnlyList<YamlNode> Documents, IR
 /// <param name="IsFatal">True if the error prevented the document from being read.</param>
 public sealed record YamlError(SourcePosition At, string Message, bool IsFatal = false)
 {
+    public const string DuplicateKeyMessage = "YAML: a mapping has a duplicate key; the last value is used.";
+
     public Gap ToGap() => new(At, Message, GapKind.Error);
 }

@@ -180,7 +180,7 @@ internal sealed class YamlTreeBuilder(
                 if (isDuplicate)
                 {
                     // Parsers that accept duplicate keys use the last value.
-                    errors.Add(new YamlError(GetPosition(key), "YAML: a mapping has a duplicate key; the last value is used."));
+                    errors.Add(new YamlError(GetPosition(key), YamlError.DuplicateKeyMessage));
                 }
             }
         }

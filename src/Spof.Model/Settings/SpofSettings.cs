@@ -152,6 +152,15 @@ public sealed record LinkSetting(string From, string To, DependencyStrength? Str
 
     /// <summary>The paths or patterns of the routes that get the strength; empty to set that of the calls that the code shows.</summary>
     public ImmutableArray<string> Routes { get; init; } = [];
+
+    /// <summary>Returns true if this entry gives another strength to routes that another entry for the same dependency lists.</summary>
+    public bool Contradicts(LinkSetting other)
+    {
+        var coversAllRoutes = Routes.Contains(AllRoutes) || (Routes.IsEmpty && other.Strength == DependencyStrength.Hard);
+        return (From, To) == (other.From, other.To)
+            && Strength != other.Strength
+            && other.Routes.Any(route => Routes.Contains(route) || (coversAllRoutes && route != Startup));
+    }
 }
 
 /// <summary>The user's answer to a premise that no other section of <c>spof.yml</c> sets.</summary>

@@ -120,6 +120,7 @@ internal static class FailCommand
                         ShowsTarget = showsTarget,
                     };
                     report.Write();
+                    WriteConditions(stdout, assessment, result);
                 }
             }
 
@@ -131,6 +132,17 @@ internal static class FailCommand
             return (int)(parsed.GetValue(expect) is null ? ExitCode.Passed : GetSurvivalExitCode(results));
         });
         return command;
+    }
+
+    private static void WriteConditions(TextWriter output, Assessment assessment, FailureSimulationResult result)
+    {
+        var rows = assessment.FailureModes.Rows.Where(row =>
+            row.TargetId == result.TargetId && result.FailedNodeIds.Contains(row.NodeId!)
+        );
+        foreach (var condition in rows.Select(row => row.Condition).OfType<string>().Distinct())
+        {
+            output.WriteLine($"This assumes that {SafeText.MakeSafe(condition)}.");
+        }
     }
 
     private static FailureMode GetFailureMode(bool isSilent, bool isFailover) =>

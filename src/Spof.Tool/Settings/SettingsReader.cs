@@ -60,7 +60,7 @@ internal static class SettingsReader
             Programs = [.. GetListItems(root, "programs").Select(ParseProgram)],
             EntryPoints = [.. GetListItems(root, "entryPoints").Select(ParseEntryPoint)],
             Nodes = [.. GetListItems(root, "nodes").Select(ParseNodeSetting)],
-            Links = [.. GetListItems(root, "links").Select(ParseLinkSetting)],
+            Links = ParseLinkSettings(GetListItems(root, "links")),
             Premises = [.. GetListItems(root, "premises").Select(ParsePremise)],
             Rules = ParseRuleSettings(root["rules"]),
             FailOnSeverity = GetEnum<FindingLevel>(gate, "failOn"),
@@ -231,9 +231,30 @@ internal static class SettingsReader
         };
     }
 
+    private static ImmutableArray<LinkSetting> ParseLinkSettings(IEnumerable<YamlNode> nodes)
+    {
+        ImmutableArray<LinkSetting> links = [.. nodes.Select(ParseLinkSetting)];
+        foreach (var link in links)
+        {
+            if (links.FirstOrDefault(other => other.Contradicts(link)) is { } broader)
+            {
+                throw new SettingsException(
+                    link.At,
+                    $"'links': line {broader.At.Line} gives these routes another strength. List each route in one entry only"
+                );
+            }
+        }
+
+        return links;
+    }
+
     private static LinkSetting ParseLinkSetting(YamlNode node)
     {
         ValidateKeys(node, "each of 'links'", "from", "to", "strength", "routes", "reason");
+        if (node["routes"] is { } routes && GetStrings(node, "routes").IsEmpty)
+        {
+            throw CreateInvalidValueError(routes, "routes", "a list with at least one route");
+        }
 
         return new LinkSetting(
             GetRequiredString(node, "from"),

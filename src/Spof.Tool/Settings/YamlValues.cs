@@ -13,9 +13,10 @@ internal static class YamlValues
     public static YamlNode? ParseSingleDocument(string path, string text)
     {
         var file = YamlReader.Read(path, text);
-        if (file.Errors.Count > 0)
+        if (file.Errors is [var error, ..])
         {
-            throw new SettingsException(file.Errors[0].At, file.Errors[0].Message);
+            const string DuplicateKey = "this is a duplicate key. Move its entries to the earlier one";
+            throw new SettingsException(error.At, error.Message == YamlError.DuplicateKeyMessage ? DuplicateKey : error.Message);
         }
 
         if (file.Documents.Count > 1)

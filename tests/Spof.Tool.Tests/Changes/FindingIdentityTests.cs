@@ -147,6 +147,33 @@ public sealed class FindingIdentityTests
                 .AddProgram("desk", Setup, Routes, Types + addition, "Npgsql.EntityFrameworkCore.PostgreSQL");
     }
 
+    [Fact]
+    public async Task Registering_an_interceptor_that_calls_a_third_party_does_not_pass()
+    {
+        const string Types = """
+            class Store(DbContextOptions<Store> options) : DbContext(options);
+            class Audit : DbCommandInterceptor
+            {
+                public override int NonQueryExecuted(System.Data.Common.DbCommand command, CommandExecutedEventData data, int result) =>
+                    new HttpClient().GetStringAsync("https://api.stripe.com").Result.Length;
+            }
+            """;
+
+        Assert.NotEqual(GateOutcome.Passed, await EvaluateAsync(Create(""), Create(".AddInterceptors(new Audit())")));
+
+        static SmallSystem Create(string registration) =>
+            new SmallSystem()
+                .Deploy("desk", 2)
+                .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Diagnostics")
+                .AddProgram(
+                    "desk",
+                    $"""builder.Services.AddDbContext<Store>(o => o.UseNpgsql("Host=db"){registration});""",
+                    """app.MapPost("/", (Store store) => store.SaveChanges());""",
+                    Types,
+                    "Npgsql.EntityFrameworkCore.PostgreSQL"
+                );
+    }
+
     private static async Task<GateOutcome> EvaluateAsync(SmallSystem before, SmallSystem after)
     {
         var compared = BaselineComparison.Compare(await after.ScanAsync(), BaselineBuilder.Build(await before.ScanAsync()));

@@ -267,6 +267,40 @@ public sealed class CorrectionTests : IDisposable
         Assert.Equal(isRedundant, (await RunAsync("scan")).Contains("'programs' has no effect", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("links: [{ from: desk, to: mail, routes: [], strength: none }]", "at least one route")]
+    [InlineData("links: [{ from: desk, to: mail, routes: [/a] }, { from: desk, to: mail, strength: soft }]", "another strength")]
+    [InlineData("programs: [{ project: desk, runsIn: none }, { project: desk, runsIn: [desk] }]", "contradicts line 1")]
+    public async Task An_ambiguous_correction_is_an_error(string settings, string expected)
+    {
+        CreateMailSystem().AddFile("spof.yml", settings).WriteTo(_folder, "");
+
+        Assert.Contains(expected, await RunAsync("scan"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_denied_startup_dependency_does_not_return_as_a_code_finding()
+    {
+        const string Setup = """builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect("cache"));""";
+        new SmallSystem()
+            .Deploy("desk", 2)
+            .Deploy("cache", 1, image: "redis")
+            .AddProgram("desk", Setup, SmallSystemParts.Plain, "", "StackExchange.Redis")
+            .WriteTo(_folder, "");
+
+        await AnswerAsync("cache", "at startup", "deny");
+
+        Assert.DoesNotContain("SPOF2008", await RunAsync("scan", "-v", "detailed"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Manifests_that_are_not_production_do_not_pass_the_gate_alone()
+    {
+        new SmallSystem().Deploy("desk", 1).AddFile("spof.yml", "targets: [none]").WriteTo(_folder, "");
+
+        Assert.Contains("Nothing to analyze", await RunAsync("scan"), StringComparison.Ordinal);
+    }
+
     private static SmallSystem CreateMailSystem(params string[] packages) =>
         new SmallSystem()
             .Deploy("desk", 2)

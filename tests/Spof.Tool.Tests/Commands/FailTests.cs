@@ -22,6 +22,7 @@ public sealed class FailTests : IDisposable
 
               down  web
 
+            This assumes that 'web' requires 'orders-db'.
 
             """,
             text
@@ -98,6 +99,7 @@ public sealed class FailTests : IDisposable
             Unresolved addresses that may lead to it
               desk in help: no component of this target has this host name (deploy/help.yaml:8)
 
+            This assumes that 'web' requires 'orders-db'.
 
             """,
             (await RunFailAsync("orders-db")).Out
