@@ -183,7 +183,7 @@ internal sealed class CodeAnalysisRun
             if (
                 findings.FirstOrDefault(f =>
                     f.Rule.Id == ruleId
-                    && EvidenceMapper.ToEvidence(f.Location)?.At == at
+                    && IsAtPosition(EvidenceMapper.ToEvidence(f.Location)?.At)
                     && (clientName is null || f.Properties.Contains(Shared.FindingKeys.ClientName, clientName))
                 ) is
                 { } finding
@@ -195,6 +195,12 @@ internal sealed class CodeAnalysisRun
         }
 
         return null;
+
+        // The position of a health endpoint is that of its whole call, not of the method name.
+        bool IsAtPosition(SourcePosition? position) =>
+            ruleId == Shared.RuleIds.RemoteLivenessCheck
+                ? (position?.Path, position?.Line) == (at.Path, at.Line)
+                : position == at;
 
         bool ContainsFile(ProjectAnalysisState project) =>
             project.Sources.HandwrittenTrees.Any(tree => tree.FilePath == at.Path)

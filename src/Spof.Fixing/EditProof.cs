@@ -40,12 +40,19 @@ internal sealed class EditProof(Assessment before, Assessment after)
         string[] environments = [.. changed.Concat(results).Select(DescribeEnvironment).Distinct().Order(StringComparer.Ordinal)];
         if (environments.Length > 1 && !edit.SuitsAllEnvironments)
         {
-            return new($"The edit would change several environments: {Phrases.FormatList(environments)}.");
+            return new(
+                $"The edit would change several environments: {Phrases.FormatList(environments)}. Make the value a parameter, and set it for production."
+            );
         }
 
         if (edit.ObjectNames.IsEmpty)
         {
-            return null;
+            var sharedBy = changed
+                .GroupBy(item => (item.Environment, item.Source), item => item.Name)
+                .FirstOrDefault(names => names.Count() > 1);
+            return edit.MaxChangedValues > 0 && sharedBy is not null
+                ? new($"{Phrases.FormatList(sharedBy.Order(StringComparer.Ordinal))} share the value. Give each its own.")
+                : null;
         }
 
         // A chart may add objects for a workload that has several replicas, such as a PodDisruptionBudget.
@@ -69,27 +76,29 @@ internal sealed class EditProof(Assessment before, Assessment after)
     public bool IsResolved(Finding finding) =>
         FindSame(finding, after) is null && _findingsAfter[GetKey(finding)].Count() < _findingsBefore[GetKey(finding)].Count();
 
+    /// <summary>Returns an input or an address that an edit of a manifest makes unreadable; null if there is none.</summary>
+    public Refusal? FindNewUnknown() =>
+        ListUnknowns(after).Except(ListUnknowns(before)).FirstOrDefault() is { } reason
+        && ListUnknowns(after).Count() > ListUnknowns(before).Count()
+            ? new(
+                $"The edit cannot be confirmed, because the scan would then report: {reason.TrimEnd('.')}. Make it by hand, and check the rendered result."
+            )
+            : null;
+
     /// <summary>Returns the harm that the edit does; null if the scan shows none.</summary>
     /// <param name="finding">The finding that the edit resolves.</param>
-    /// <param name="changesManifests">False for code fixes, which may add a setting or a call that the scan cannot resolve.</param>
-    public Refusal? FindHarm(Finding finding, bool changesManifests)
+    public Refusal? FindHarm(Finding finding)
     {
         if (after.System.Gaps.Count(gap => gap.IsError) > before.System.Gaps.Count(gap => gap.IsError))
         {
             return new("The edited files cannot be read.");
         }
 
-        var (coverageBefore, coverageAfter) = (before.System.Coverage, after.System.Coverage);
-        if (changesManifests && coverageAfter.UnknownCount > coverageBefore.UnknownCount)
-        {
-            return new("After the edit, less of the system would be known.");
-        }
-
         var scaledOut = FindScaledOutComponents().ToList();
         var scaleOut = new ScaleOutCheck(after.System);
         foreach (var component in scaledOut)
         {
-            if (scaleOut.FindObstacles(component).FirstOrDefault()?.Refusal is { } obstacle)
+            if (scaleOut.FindObstacles(component).FirstOrDefault()?.Describe() is { } obstacle)
             {
                 return obstacle with { Reason = $"'{component.Name}' would also run twice. {obstacle.Reason}" };
             }
@@ -128,6 +137,16 @@ internal sealed class EditProof(Assessment before, Assessment after)
     private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
         assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment));
 
+    private static IEnumerable<string> ListUnknowns(Assessment assessment) =>
+        assessment
+            .System.Gaps.Where(gap => gap.Kind != GapKind.Note)
+            .Select(gap => gap.Reason)
+            .Concat(
+                assessment
+                    .System.AnalyzedTargets.SelectMany(target => target.Unlinked)
+                    .Select(address => $"{address.Describe()} is unresolved")
+            );
+
     private static FindingKey GetKey(Finding finding) =>
         finding.TargetId is null
             ? new(
@@ -152,11 +171,11 @@ internal sealed class EditProof(Assessment before, Assessment after)
     /// <summary>
     /// Returns the components that ran one instance and now run several, such as all apps of an App Service plan.
     /// </summary>
-    private IEnumerable<Component> FindScaledOutComponents()
+    public IEnumerable<Component> FindScaledOutComponents()
     {
         var singleInstanceIds = before
             .System.AnalyzedTargets.SelectMany(target =>
-                target.Components.Where(component => component.Instances.Min == 1).Select(component => (target.Id, component.Id))
+                target.Components.Where(component => component.Instances.Min <= 1).Select(component => (target.Id, component.Id))
             )
             .ToHashSet();
         return from target in after.System.AnalyzedTargets

@@ -48,7 +48,7 @@ internal sealed class EditSelector(Assessment assessment)
     public IEnumerable<CodeFinding> GetCodeFindings(Finding finding) =>
         assessment.System.CodeFindings.Where(code =>
             (code.RuleId == finding.RuleId || (finding.TargetId is not null && MergedCodeRuleIds.Contains(code.RuleId)))
-            && (finding.TargetId is not null || code.Message == finding.Message)
+            && (finding.TargetId is not null || IsSameClient(code, finding))
             && code.Evidence is [var first, ..]
             && finding.Chain.Any(evidence => evidence.At == first.At)
             && (finding.Class is null || finding.Modes is [OperationMode.Start])
@@ -83,6 +83,19 @@ internal sealed class EditSelector(Assessment assessment)
             .Where(entry => entry is { Kind: EntryKind.Health, Needs.IsEmpty: true, Unknowns.IsEmpty: true, When.IsEmpty: true })
             .Select(entry => entry.Name.Split(' ', 2)[^1])
             .FirstOrDefault(path => path.All(c => char.IsAsciiLetterOrDigit(c) || c is '/' or '-' or '_'));
+
+    /// <summary>Returns the call that maps a health endpoint with remote checks; null if there is none.</summary>
+    public SourcePosition? FindHealthMapping(Component component) =>
+        assessment
+            .System.Projects.Where(project => component.Projects.Contains(project.Id))
+            .SelectMany(project => project.Entries)
+            .Where(entry => entry is { Kind: EntryKind.Health, Needs.IsEmpty: false })
+            .MaxBy(entry => SpofAnalyzers.Code.HealthPath.IsLivenessPath(entry.Name))
+            ?.At?.At;
+
+    /// <summary>One line can have findings about several clients. The message of a conditional finding starts with its condition.</summary>
+    private static bool IsSameClient(CodeFinding code, Finding finding) =>
+        finding.Condition is null ? code.Message == finding.Message : code.Properties.ClientName == finding.Properties.ClientName;
 
     /// <summary>A second instance of a data store is a second store, unless a provider replicates it.</summary>
     private static bool CanRunTwice(Component component) =>

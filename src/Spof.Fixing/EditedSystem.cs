@@ -73,6 +73,7 @@ internal sealed class EditedSystem
             edit.ChangesCode
                 ? null
                 : EditProof.FindSideEffect(edit, _scan.Manifests.RenderedObjects, after._scan.Manifests.RenderedObjects)
+                    ?? new EditProof(Assessment, after.Assessment).FindNewUnknown()
         );
 
     private string? ReadText(string path) => _textsByPath.GetValueOrDefault(path) ?? Files.Read(path);

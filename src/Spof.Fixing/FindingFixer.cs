@@ -1,6 +1,7 @@
 using Spof.Analysis.Premises;
 using Spof.Fixing.Code;
 using Spof.Reporting;
+using Spof.Shared;
 
 namespace Spof.Fixing;
 
@@ -10,11 +11,17 @@ internal sealed record FixOptions
     /// <summary>True to also make the edits that have a <see cref="ProposedEdit.UnsafeReason"/>.</summary>
     public bool AllowsUnsafe { get; init; }
 
+    /// <summary>True if <see cref="AllowsUnsafe"/> also applies to notes, such as the one that a second instance reveals about zones.</summary>
+    public bool AllowsUnsafeNotes { get; init; }
+
     /// <summary>False to leave C# files and their settings files alone. Checking such an edit analyzes its program again.</summary>
     public bool AllowsCodeFixes { get; init; } = true;
 
     /// <summary>True to refuse an edit whose patch would show a secret.</summary>
     public bool IsForPatch { get; init; }
+
+    /// <summary>True to also prepare the possible steps of a second instance that a manual step blocks.</summary>
+    public bool PreparesBlockedSteps { get; init; }
 }
 
 /// <summary>The result of an attempt to fix a finding.</summary>
@@ -76,12 +83,33 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         }
 
         var edits = await start.ProposeAsync(finding.TargetId!, component, kind);
-        return kind == EditKind.AddInstance
-            ? await AddInstanceAsync(component, edits)
-            : await TryEachAsync(new(start, []), edits);
+        return kind switch
+        {
+            EditKind.AddInstance => await AddInstanceAsync(component, edits),
+            EditKind.IsolateLiveness => await AddLivenessEndpointAsync(component) ?? await TryEachAsync(new(start, []), edits),
+            _ => await TryEachAsync(new(start, []), edits),
+        };
     }
 
-    /// <summary>Moves state out of the process where a code fix can, adds the instance, and spreads the instances over hosts.</summary>
+    /// <summary>Adds an endpoint with only the local checks if the program has none, and points the probe at it.</summary>
+    private async Task<FixAttempt?> AddLivenessEndpointAsync(Component component)
+    {
+        if (
+            start.Selector.FindLivenessPath(component) is not null
+            || start.Selector.FindHealthMapping(component) is not { } mapping
+            || await ApplyCodeFixAsync(new(start, []), new(RuleIds.RemoteLivenessCheck, mapping)) is not { } prepared
+        )
+        {
+            return null;
+        }
+
+        var probeEdits = prepared.System.Selector.FindLivenessPath(component) is null
+            ? []
+            : await prepared.System.ProposeAsync(finding.TargetId!, component, EditKind.IsolateLiveness);
+        return Confirm(prepared) ?? await TryEachAsync(prepared, probeEdits);
+    }
+
+    /// <summary>Removes the obstacles in the code, enables affinity, adds the instance, and spreads the instances over hosts.</summary>
     private async Task<FixAttempt?> AddInstanceAsync(Component component, List<ProposedEdit> edits)
     {
         if (edits.Count == 0 || await RemoveObstaclesAsync(component) is not { } prepared)
@@ -89,10 +117,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return null;
         }
 
+        prepared = await EnableAffinityAsync(prepared, component);
         var currentEdits = prepared.Steps.IsEmpty
             ? edits
             : await prepared.System.ProposeAsync(finding.TargetId!, component, EditKind.AddInstance);
-        var attempt = await TryEachAsync(prepared, currentEdits.Select(edit => ScaleOutCheck.AddUnknownRisks(edit, component)));
+        var attempt = await TryEachAsync(prepared, currentEdits);
         if (
             attempt?.After is not { } scaledOut
             || scaledOut.Selector.FindHostFinding(finding.TargetId!, component) is not { } sharedHost
@@ -107,38 +136,95 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             : attempt;
     }
 
+    private async Task<Progress> EnableAffinityAsync(Progress progress, Component component)
+    {
+        if (new ScaleOutCheck(start.Assessment.System).FindAffinityEndpoint(component) is null)
+        {
+            return progress;
+        }
+
+        foreach (var edit in await progress.System.ProposeAsync(finding.TargetId!, component, EditKind.EnableAffinity))
+        {
+            if (await ApplyAsync(progress, edit) is { } next)
+            {
+                return next;
+            }
+        }
+
+        return progress;
+    }
+
     /// <summary>Returns the system in which nothing prevents a second instance; null if an obstacle remains.</summary>
     private async Task<Progress?> RemoveObstaclesAsync(Component component)
     {
         var progress = new Progress(start, []);
         var obstacles = FindObstacles(start);
-        while (obstacles.Count > 0)
-        {
-            // An obstacle without a fix is reported first, because it makes the other fixes pointless.
-            var obstacle = obstacles.Find(other => !CodeFixer.HasFix(other.RuleId)) ?? obstacles[0];
-            var next =
-                CodeFixer.HasFix(obstacle.RuleId) && obstacle.Refusal.At is { } at
-                    ? await ApplyCodeFixAsync(progress, new(obstacle.RuleId!, at))
-                    : null;
-            var remaining = next is null ? obstacles : FindObstacles(next.System);
-            if (remaining.Count >= obstacles.Count)
-            {
-                _failure = _failure with { Status = FixStatus.Blocked, Refusal = obstacle.Refusal };
-                return null;
-            }
+        var refusals = new List<Refusal?>();
+        var shouldTry =
+            options.AllowsCodeFixes
+            && (options.PreparesBlockedSteps || obstacles.TrueForAll(obstacle => CodeFixer.HasFix(obstacle.RuleId)));
 
-            (progress, obstacles) = (next!, remaining);
+        // The obstacles that were tried without success stay at the start of the list.
+        while (shouldTry && refusals.Count < obstacles.Count)
+        {
+            var edit = await ProposeRemovalAsync(progress.System, obstacles[refusals.Count]);
+            if (
+                edit is { Refusal: null }
+                && await ApplyAsync(progress, edit) is { } next
+                && FindObstacles(next.System) is var remaining
+                && remaining.Count < obstacles.Count
+            )
+            {
+                (progress, obstacles) = (next, remaining);
+            }
+            else
+            {
+                refusals.Add(edit?.Refusal);
+            }
         }
 
-        return progress;
+        if (obstacles.Count == 0)
+        {
+            return progress;
+        }
 
+        ImmutableArray<Refusal> manualSteps =
+        [
+            .. obstacles.Select((obstacle, index) => obstacle.Describe(refusals.ElementAtOrDefault(index))),
+        ];
+        _failure = new(finding, FixStatus.Blocked)
+        {
+            Refusal = manualSteps[0],
+            FurtherObstacles = manualSteps[1..],
+            Steps = progress.Steps,
+        };
+        return null;
+
+        // Manual steps come first, and then the migration, because the other steps may need its database.
         List<ScaleOutObstacle> FindObstacles(EditedSystem system) =>
             [
                 .. system
                     .Selector.FindTarget(finding)!
                     .Components.Where(other => other.Id == component.Id)
-                    .SelectMany(new ScaleOutCheck(system.Assessment.System).FindObstacles),
+                    .SelectMany(new ScaleOutCheck(system.Assessment.System).FindObstacles)
+                    .OrderBy(obstacle => (CodeFixer.HasFix(obstacle.RuleId), obstacle.RuleId != RuleIds.UnlockedMigration)),
             ];
+    }
+
+    private async Task<ProposedEdit?> ProposeRemovalAsync(EditedSystem system, ScaleOutObstacle obstacle)
+    {
+        if (
+            obstacle is not { RuleId: { } ruleId, Refusal.At: { } at }
+            || await system.ProposeCodeFixAsync(new(ruleId, at), cancellationToken) is not { } edit
+        )
+        {
+            return null;
+        }
+
+        return edit with
+        {
+            RemovedBlocker = obstacle.Blocker,
+        };
     }
 
     private async Task<Progress?> ApplyCodeFixAsync(Progress progress, CodeFindingKey key) =>
@@ -175,6 +261,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         }
 
         var after = await progress.System.ApplyAsync(edit, cancellationToken);
+        var proof = new EditProof(progress.System.Assessment, after.Assessment);
+        if (proof.FindScaledOutComponents().ToList() is [_, ..] scaledOut)
+        {
+            edit = new ScaleOutCheck(after.Assessment.System).AddChecks(edit, scaledOut, progress.Steps);
+        }
+
         var next = new Progress(after, progress.Steps.Add(edit));
         if (await progress.System.FindSideEffectAsync(edit, after) is not { } sideEffect)
         {
@@ -196,10 +288,15 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         }
 
         var others = start.Selector.ListFindings().Where(other => other != finding && proof.IsResolved(other));
-        var fix = new FindingFix(finding, FixStatus.Fixable) { Steps = progress.Steps, Resolves = [finding, .. others] };
-        if (
-            (proof.FindHarm(finding, progress.Steps.Any(step => !step.ChangesCode)) ?? FindMissingConsent(fix)) is not { } refusal
-        )
+        var fix = new FindingFix(finding, FixStatus.Fixable)
+        {
+            Steps = progress.Steps,
+            Resolves = [finding, .. others],
+            Assumption = PremisePolicy.FindRiskOfFix(finding) is { } premise
+                ? $"The edit assumes that {premise.Statement}."
+                : null,
+        };
+        if ((proof.FindHarm(finding) ?? FindMissingConsent(fix) ?? FindSecretInPatch(fix)) is not { } refusal)
         {
             return new(fix, progress.System);
         }
@@ -210,23 +307,31 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
 
     private Refusal? FindMissingConsent(FindingFix fix)
     {
-        if (!options.AllowsUnsafe && fix.Steps.FirstOrDefault(step => step.UnsafeReason is not null) is { } edit)
+        var needsNotesOption = finding.Level == FindingLevel.Note && !options.AllowsUnsafeNotes;
+        if (!fix.NeedsConsent || (options.AllowsUnsafe && !needsNotesOption))
         {
-            return new($"{edit.UnsafeReason} To {edit.Summary} anyway, add --unsafe.", FindFirstChangedLine(edit));
+            return null;
         }
 
-        if (!options.AllowsUnsafe && PremisePolicy.FindRiskOfFix(finding) is { } premise)
+        var consent = needsNotesOption ? "--unsafe --notes" : "--unsafe";
+        var unsafeSteps = fix.Steps.Where(step => step.UnsafeReason is not null).DistinctBy(step => step.Summary).ToList();
+        return unsafeSteps switch
         {
-            return new(
-                $"The edit assumes that {premise.Statement}. Confirm that in spof.yml (see 'spof explain'), or add --unsafe.",
-                premise.At
-            );
-        }
+            [] => new(
+                $"{fix.Assumption} Confirm that in spof.yml (see 'spof explain'), or add {consent}.",
+                PremisePolicy.FindRiskOfFix(finding)!.At
+            ),
+            [var edit] => new($"{edit.UnsafeReason} To {edit.Summary} anyway, add {consent}.", FindFirstChangedLine(edit)),
+            _ => new(
+                $"{unsafeSteps.Count} of its {fix.Steps.Length} steps are unsafe. Read them, and add {consent} to allow them."
+            ),
+        };
+    }
 
-        return options.IsForPatch && GitPatch.FindSecret(fix.Changes) is { } secret
+    private Refusal? FindSecretInPatch(FindingFix fix) =>
+        options.IsForPatch && GitPatch.FindSecret(fix.Changes) is { } secret
             ? new("The patch would show a line that may hold a secret. Use --write instead.", secret)
             : null;
-    }
 
     private static SourcePosition FindFirstChangedLine(ProposedEdit edit) =>
         new(edit.Changes[0].Path, TextHunk.FromChange(edit.Changes[0])[0].Line);

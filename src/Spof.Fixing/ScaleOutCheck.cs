@@ -1,5 +1,6 @@
 using Spof.Analysis.Findings;
 using Spof.Analysis.Premises;
+using Spof.Libraries;
 using Spof.Reporting;
 using Spof.Shared;
 
@@ -7,68 +8,180 @@ namespace Spof.Fixing;
 
 /// <summary>Something that makes a second instance of a program harmful.</summary>
 /// <param name="Refusal">What it is, and where.</param>
-/// <param name="RuleId">The code rule whose fix may remove it; null if there is none.</param>
-internal sealed record ScaleOutObstacle(Refusal Refusal, string? RuleId = null);
+/// <param name="Blocker">Its kind, and the code rule whose fix may remove it; null for a scheduled job.</param>
+/// <param name="Fix">How to remove it by hand; null if the reason says so.</param>
+internal sealed record ScaleOutObstacle(Refusal Refusal, ScaleOutBlocker? Blocker = null, string? Fix = null)
+{
+    public string? RuleId => Blocker?.RuleId;
+
+    /// <summary>Returns the obstacle with the reason why its code fix was refused, or else with its advice.</summary>
+    public Refusal Describe(Refusal? refusedFix = null) =>
+        Refusal with
+        {
+            Reason = $"{Refusal.Reason} {refusedFix?.Reason ?? Fix}".TrimEnd(),
+        };
+}
 
 /// <summary>Checks whether a program can run a second instance without harm.</summary>
 /// <param name="system">The system that contains the program.</param>
 internal sealed class ScaleOutCheck(SystemModel system)
 {
+    private const string CheckedText =
+        "No further state, keys, sessions, hubs, timers or startup migrations were found in the scanned code.";
+
     private readonly CriticalStateFinder _state = new(system.Projects);
 
     /// <summary>Returns the state, keys and timers in the process. A note counts, but accepted or unused code does not.</summary>
     public IEnumerable<ScaleOutObstacle> FindObstacles(Component component)
     {
         var projects = _state.GetProjects(component);
-        var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker));
+        var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker)).ToList();
+        var premises = new CodePremises(system);
         var stateFindings =
             from finding in system.CodeFindings
             where
                 CodePremises.IsAboutState(finding)
-                && !IsMereCache(finding)
+                && !WorksOnEachInstance(finding)
                 && projects.Any(project => project.Id == finding.ProjectId)
             where finding is { Stated: null, Properties.IsInUnusedClass: false }
-            select new ScaleOutObstacle(new(finding.Message, finding.Evidence.FirstOrDefault()?.At), finding.RuleId);
+            select new ScaleOutObstacle(
+                new(finding.Message, finding.Evidence.FirstOrDefault()?.At),
+                premises.CreateBlocker(finding)
+            );
         var timers =
             from project in projects
             where component.Projects.Contains(project.Id) && HasUnclusteredScheduler(projects)
             from entry in project.Entries
             where entry.Kind == EntryKind.Job
-            select new ScaleOutObstacle(new($"It runs the {entry.Name}, which a second instance may repeat.", entry.At?.At));
-        return blockers.Concat(stateFindings).Concat(timers).DistinctBy(obstacle => obstacle.Refusal.At);
+            select new ScaleOutObstacle(
+                new($"It runs the {entry.Name}, which a second instance may repeat. Use a clustered job store.", entry.At?.At)
+            );
+
+        // One call can cause two obstacles, as AddSession does with its cache and its keys.
+        var ownState = blockers.Where(obstacle => obstacle.RuleId is null).Select(obstacle => obstacle.Refusal.At).ToHashSet();
+        return blockers
+            .Concat(stateFindings.Where(obstacle => !ownState.Contains(obstacle.Refusal.At)))
+            .Concat(timers)
+            .DistinctBy(obstacle => (obstacle.Refusal.At, obstacle.RuleId));
     }
 
-    /// <summary>Returns an edit that adds an instance, with the risks that a scan cannot rule out.</summary>
-    public static ProposedEdit AddUnknownRisks(ProposedEdit edit, Component component)
+    /// <summary>Returns the hub or Blazor endpoint of a program that needs session affinity; null if there is none.</summary>
+    public Evidence? FindAffinityEndpoint(Component component) =>
+        _state
+            .GetProjects(component)
+            .Select(project => project.AffinityEndpoint)
+            .FirstOrDefault(endpoint => endpoint is not null);
+
+    /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe if something could not be checked.</summary>
+    /// <param name="edit">The edit.</param>
+    /// <param name="components">The components that it gives a second instance.</param>
+    /// <param name="earlierSteps">The edits that prepare them.</param>
+    public ProposedEdit AddChecks(ProposedEdit edit, List<Component> components, ImmutableArray<ProposedEdit> earlierSteps)
     {
+        List<string?> reasons = [edit.UnsafeReason];
         if (edit.RaisesMaximum && ChangesCommentedLine(edit))
         {
-            return edit with { UnsafeReason = edit.UnsafeReason ?? "A comment may explain why it has at most one replica." };
+            reasons.Add("A comment may explain why it has at most one replica.");
         }
 
-        if (!component.Projects.IsEmpty || component.Kind != ComponentKind.Workload)
+        // The old code has no pending migration, so it can run twice until the lock is deployed.
+        if (earlierSteps.Any(step => step.RemovedBlocker is { Kind: not ScaleOutBlockerKind.Migration }))
         {
-            return edit;
+            reasons.Add("Deploy the code with one instance first, and raise the count afterwards.");
         }
 
-        if (edit.RaisesMaximum)
+        reasons.AddRange(components.SelectMany(component => DescribeUnchecked(component, earlierSteps)));
+        var reason = string.Join(' ', reasons.OfType<string>().Distinct());
+        return edit with
         {
-            return edit with
-            {
-                UnsafeReason = edit.UnsafeReason ?? "Its code was not scanned, and its autoscaler allows only one replica.",
-            };
-        }
-
-        var receivesNoRequests = component.Cloud?.IsWorker ?? component.Aliases.IsEmpty;
-        if (receivesNoRequests)
-        {
-            const string Reason = "Its code was not scanned, and it receives no requests. Two instances may repeat its work.";
-            return edit with { UnsafeReason = edit.UnsafeReason ?? Reason };
-        }
-
-        const string Caution = "Its code was not scanned. Check that it keeps no state, keys or timers in the process.";
-        return edit with { Caution = $"{edit.Caution} {Caution}".TrimStart() };
+            UnsafeReason = reason.Length == 0 ? null : reason,
+            Checked = components.Exists(component => !component.Projects.IsEmpty) ? CheckedText : null,
+        };
     }
+
+    private IEnumerable<string> DescribeUnchecked(Component component, ImmutableArray<ProposedEdit> earlierSteps)
+    {
+        if (component is { Projects.IsEmpty: true, Kind: ComponentKind.Workload })
+        {
+            yield return $"The code of '{component.Name}' was not scanned. Check that it keeps no state, keys or timers in the process, and does not migrate at startup.";
+        }
+
+        var removed = earlierSteps.Select(step => step.RemovedBlocker).OfType<ScaleOutBlocker>().ToList();
+        var projects = _state.GetProjects(component);
+        foreach (var program in projects.Where(project => component.Projects.Contains(project.Id)))
+        {
+            foreach (var reason in DescribeUncheckedWork(program, removed))
+            {
+                yield return reason;
+            }
+
+            if (CodePremises.FindOwnMissingPackages(program.AssemblyName, projects) is [_, ..] missing)
+            {
+                yield return $"The code of {Phrases.FormatList(missing, maxShown: 2)} was not read. Restore the packages to check it.";
+            }
+        }
+
+        // Affinity is the only earlier step in a manifest.
+        if (earlierSteps.All(step => step.ChangesCode) && FindAffinityEndpoint(component) is { } hub)
+        {
+            yield return $"Check that the load balancer has session affinity, which {hub.At} requires.";
+        }
+    }
+
+    /// <summary>Describes the work that each instance does without a request, and that no rule has recognized.</summary>
+    private IEnumerable<string> DescribeUncheckedWork(CodeProject program, List<ScaleOutBlocker> removed)
+    {
+        var entries = GetConfiguredEntries(program);
+        if (
+            entries.TrueForAll(entry => entry.Kind == EntryKind.Startup)
+            || system.Gaps.Any(gap => gap.IsOverLimit && gap.At.Path == program.Path)
+        )
+        {
+            yield return $"The entry points of {program.AssemblyName} are not all known. Check that two instances do not repeat its work.";
+        }
+
+        var guarded = removed.Where(blocker => blocker.Kind == ScaleOutBlockerKind.Timer).Select(blocker => blocker.Name);
+        var workers = entries
+            .Where(entry => entry.Kind == EntryKind.Background && (entry.GetUnresolvedWork().Any() || entry.Needs.Any(MayWrite)))
+            .Select(GetTypeName)
+            .Except(guarded)
+            .ToList();
+        if (workers.Count > 0)
+        {
+            yield return $"Each instance runs {Phrases.FormatList(workers)}. Check that this repeats no work.";
+        }
+
+        var startupWrite = entries
+            .Where(entry => entry.Kind == EntryKind.Startup)
+            .SelectMany(entry => entry.Needs)
+            .FirstOrDefault(call => MayWrite(call) && !call.IsLibraryUse && IsDatabase(call));
+        if (
+            startupWrite is { Chain: [.., var write] }
+            && !removed.Exists(blocker => blocker.Kind == ScaleOutBlockerKind.Migration)
+        )
+        {
+            yield return $"Each instance may write to the database at startup ({write.At}). Check that two can do so at the same time.";
+        }
+    }
+
+    private static bool MayWrite(ProgramEntryDependency call) => call.Access.HasFlag(AccessModes.Write);
+
+    private bool IsDatabase(ProgramEntryDependency call) =>
+        system
+            .Projects.SelectMany(project => project.Dependencies)
+            .Any(client => client.Id == call.Dependency && Server.FindByName(client.Technology)?.Kind == ServerKind.Database);
+
+    private static string GetTypeName(ProgramEntry worker) => worker.Name.Split(' ', 2)[^1];
+
+    private List<ProgramEntry> GetConfiguredEntries(CodeProject program) =>
+        [
+            .. system
+                .AnalyzedTargets.SelectMany(target => target.Programs)
+                .Where(deployed => deployed.Id == program.Id)
+                .DefaultIfEmpty(program)
+                .SelectMany(deployed => deployed.Entries)
+                .DistinctBy(entry => entry.Name),
+        ];
 
     private static bool ChangesCommentedLine(ProposedEdit edit) =>
         edit.Changes.Any(change => TextHunk.FromChange(change).Exists(hunk => IsCommented(hunk, change.Before)));
@@ -83,9 +196,14 @@ internal sealed class ScaleOutCheck(SystemModel system)
             );
     }
 
-    /// <summary>Returns true for an in-memory cache that holds no sessions. Each instance fills its own.</summary>
-    private static bool IsMereCache(CodeFinding finding) =>
-        finding is { RuleId: RuleIds.InMemorySession, Level: FindingLevel.Note } && !finding.Properties.ContainsKey("branch");
+    /// <summary>Returns true for a cache without sessions, a work queue or Blazor circuits. Each instance can have its own.</summary>
+    private static bool WorksOnEachInstance(CodeFinding finding) =>
+        finding switch
+        {
+            { RuleId: RuleIds.InMemorySession, Level: FindingLevel.Note } => !finding.Properties.ContainsKey("branch"),
+            { RuleId: RuleIds.InMemoryQueue } or { RuleId: RuleIds.MissingBackplane, Caveat: not null } => true,
+            _ => false,
+        };
 
     /// <summary>
     /// Hangfire and Azure Functions run a job once through their store, and a store in memory has a finding of its own.
@@ -100,9 +218,19 @@ internal sealed class ScaleOutCheck(SystemModel system)
 
     private static ScaleOutObstacle Describe(Component component, ScaleOutBlocker blocker)
     {
-        var reason = blocker.IsTimer
-            ? $"A second instance would repeat the timer of {blocker.Name}."
-            : $"A second instance would not share {blocker.Name}.";
-        return new(new(reason, blocker.At ?? component.Evidence.FirstOrDefault()?.At), blocker.RuleId);
+        var reason = blocker switch
+        {
+            { Kind: ScaleOutBlockerKind.Migration } => "Two instances would migrate or seed the database at the same time.",
+            { Kind: ScaleOutBlockerKind.Identity } => $"A second instance would also use {blocker.Name}.",
+            { Kind: ScaleOutBlockerKind.Timer } => $"A second instance would repeat the timer of {blocker.Name}.",
+            { Accesses: [var write, var read] } =>
+                $"A second instance would not share {blocker.Name}, which {write} writes and {read} reads.",
+            _ => $"A second instance would not share {blocker.Name}.",
+        };
+        return new(
+            new(reason, blocker.At ?? component.Evidence.FirstOrDefault()?.At),
+            blocker,
+            blocker.Fix ?? "Move it to a shared store."
+        );
     }
 }

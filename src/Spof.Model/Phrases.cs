@@ -20,6 +20,10 @@ public static class Phrases
         return hidden == 0 ? list : $"{list} and {hidden} more";
     }
 
+    /// <summary>Returns all names as "a, b and c".</summary>
+    public static string FormatAll(string[] names) =>
+        names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} and {last}" : string.Concat(names);
+
     /// <summary>Returns alternatives as "a, b or c".</summary>
     public static string FormatChoice(string[] names) =>
         names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} or {last}" : string.Concat(names);

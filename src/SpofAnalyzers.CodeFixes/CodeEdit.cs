@@ -16,6 +16,20 @@ internal sealed record CodeEdit(string Title, IReadOnlyList<SourceChange> Change
 
     /// <summary>The cost of the edit, in sentences; null if it has none.</summary>
     public string? Caution { get; init; }
+
+    /// <summary>For an edit without changes: why none can be made and what to do instead, in sentences.</summary>
+    public string? Refusal { get; private init; }
+
+    /// <summary>For an edit without changes: the ID of the package that its project must reference first.</summary>
+    public string? MissingPackage { get; private init; }
+
+    public static CodeEdit Refuse(string reason) => new("", []) { UnsafeReason = reason, Refusal = reason };
+
+    public static CodeEdit RequirePackage(string id) =>
+        Refuse($"Add the package {id} to the project first.") with
+        {
+            MissingPackage = id,
+        };
 }
 
 /// <summary>A change to a source file. Equal changes of several edits are made once.</summary>

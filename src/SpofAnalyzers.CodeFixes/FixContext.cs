@@ -65,6 +65,17 @@ internal sealed record FixContext(
     /// <summary>Returns a property of the diagnostic, or null.</summary>
     public string? GetProperty(string key) => Diagnostic.Properties.TryGetValue(key, out var value) ? value : null;
 
+    /// <summary>Returns true if the project of the diagnostic references a type.</summary>
+    public bool HasType(string fullName) => Model.Compilation.GetTypeByMetadataName(fullName) is not null;
+
+    /// <summary>Returns the first use of one of the names in the handwritten code of the application, or null.</summary>
+    public SyntaxNode? FindMention(params string[] names) =>
+        names
+            .SelectMany(name => CallSearch.FindMentions(name, Application, CancellationToken))
+            .FirstOrDefault(node =>
+                !GeneratedCode.IsGeneratedFile(node.SyntaxTree.FilePath, node.SyntaxTree.GetText(CancellationToken))
+            );
+
     public SemanticModel GetModel(SyntaxNode node) => Application.GetSemanticModel(node.SyntaxTree);
 
     public IOperation? GetOperation(SyntaxNode node) => GetModel(node).GetOperation(node, CancellationToken);

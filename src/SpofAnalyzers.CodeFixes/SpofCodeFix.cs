@@ -22,7 +22,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         foreach (var diagnostic in context.Diagnostics.Where(diagnostic => diagnostic.Location.IsInSource))
         {
             var fix = await FixContext.CreateAsync(context.Document, diagnostic, context.CancellationToken).ConfigureAwait(false);
-            if (await FindEditAsync(fix).ConfigureAwait(false) is not { } edit)
+            if (await FindEditAsync(fix).ConfigureAwait(false) is not { Refusal: null } edit)
             {
                 continue;
             }
@@ -40,12 +40,13 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         }
     }
 
-    /// <summary>Returns the edit for a diagnostic; null if there is none, or if it would add a compiler error.</summary>
+    /// <summary>Returns the edit for a diagnostic; null if there is none. One that would add a compiler error is refused.</summary>
     internal async Task<CodeEdit?> FindEditAsync(FixContext context)
     {
-        if (await CreateEditAsync(context).ConfigureAwait(false) is not { Changes.Count: > 0 } edit)
+        var edit = await CreateEditAsync(context).ConfigureAwait(false);
+        if (edit is not { Changes.Count: > 0 })
         {
-            return null;
+            return edit?.Refusal is null ? null : edit;
         }
 
         if (
@@ -61,11 +62,14 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         var projects = changed.GetChanges(context.Solution).GetProjectChanges();
         foreach (var id in projects.SelectMany(project => project.GetChangedDocuments().Concat(project.GetAddedDocuments())))
         {
-            var before = await CountErrorsAsync(context.Solution.GetDocument(id), context.CancellationToken)
-                .ConfigureAwait(false);
-            if (await CountErrorsAsync(changed.GetDocument(id), context.CancellationToken).ConfigureAwait(false) > before)
+            var before = await GetErrorsAsync(context.Solution.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
+            var after = await GetErrorsAsync(changed.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
+            if (after.Count > before.Count)
             {
-                return null;
+                var error = after.First(code => after.Count(code.Equals) > before.Count(code.Equals));
+                return CodeEdit.Refuse(
+                    $"The edit would not compile ({error} in {changed.GetDocument(id)!.Name}). If packages are missing, restore them and try again."
+                );
             }
         }
 
@@ -75,10 +79,14 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
     /// <summary>Creates the edit for a diagnostic, or returns null.</summary>
     private protected abstract ValueTask<CodeEdit?> CreateEditAsync(FixContext context);
 
-    private static async Task<int> CountErrorsAsync(Document? document, CancellationToken cancellationToken)
+    private static async Task<List<string>> GetErrorsAsync(Document? document, CancellationToken cancellationToken)
     {
         var model = document is null ? null : await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
-        return model?.GetDiagnostics(cancellationToken: cancellationToken).Count(d => d.Severity == DiagnosticSeverity.Error)
-            ?? 0;
+        return model
+            ?.GetDiagnostics(cancellationToken: cancellationToken)
+            .Where(d => d.Severity == DiagnosticSeverity.Error)
+            .Select(d => d.Id)
+            .ToList()
+            ?? [];
     }
 }

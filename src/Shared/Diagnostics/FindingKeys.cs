@@ -23,6 +23,8 @@ internal static class FindingKeys
     public const string HoldsConnections = "isLive";
     public const string IsInUnusedClass = "isInUnusedClass";
     public const string HasNoKnownKeyUse = "hasNoKnownKeyUse";
+    public const string IsInstanceId = "isInstanceId";
+    public const string IsRareWithReplicas = "isRareWithReplicas";
     public const string UsesDefaultKeys = "defaultKeys";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";

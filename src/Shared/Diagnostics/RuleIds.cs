@@ -47,6 +47,7 @@ internal static class RuleIds
     public const string JobWithoutLeader = "SPOF4009";
     public const string LocalFileStorage = "SPOF4011";
     public const string InMemoryLibraryState = "SPOF4012";
+    public const string UnlockedMigration = "SPOF4013";
 
     public const string MissingHealthEndpoint = "SPOF5001";
     public const string DevelopmentOnlyHealthEndpoint = "SPOF5002";

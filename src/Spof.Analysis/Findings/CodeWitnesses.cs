@@ -59,6 +59,7 @@ internal sealed class CodeWitnesses
         RuleIds.InMemorySaga,
         RuleIds.InMemoryLibraryState,
         RuleIds.JobWithoutLeader,
+        RuleIds.UnlockedMigration,
         RuleIds.LocalFileStorage,
         RuleIds.RedisBlocksStartup,
         RuleIds.WorkerStopsHost,

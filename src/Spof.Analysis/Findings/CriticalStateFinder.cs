@@ -46,10 +46,14 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
             .. FindStateHolders(component)
                 .Where(s => !s.IsAlternative)
                 .Select(CodePremises.CreateBlocker)
-                .UnionBy(component.ScaleOutBlockers, blocker => blocker.Name)
+                .UnionBy(component.ScaleOutBlockers, blocker => blocker.Key)
                 .Concat(volume),
         ];
     }
+
+    /// <summary>Returns true if a second instance needs a change of the design. A lock around a migration is none.</summary>
+    public bool IsStateful(Component component) =>
+        GetScaleOutBlockers(component).Any(blocker => blocker.Kind != ScaleOutBlockerKind.Migration);
 
     /// <summary>Returns the step that must precede a second instance, without a period; null when there is none.</summary>
     public string? DescribeFirstStep(Component component)
@@ -57,15 +61,20 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
         var steps = GetScaleOutBlockers(component)
             .GroupBy(GetStepFormat, blocker => blocker.Name)
             .OrderByDescending(names => names.Key == MoveStepFormat)
-            .Select(names => string.Format(CultureInfo.InvariantCulture, names.Key, Phrases.FormatList(names, maxShown: 2)))
+            .Select(names => string.Format(CultureInfo.InvariantCulture, names.Key, FormatNames([.. names.Distinct()])))
             .ToList();
-        return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(" and ", steps));
+        return steps.Count == 0 ? null : Phrases.Capitalize(Phrases.FormatAll([.. steps]));
     }
+
+    private static string FormatNames(string[] names) =>
+        names.Length > 2 ? Phrases.FormatList(names, maxShown: 2) : Phrases.FormatAll(names);
 
     private static string GetStepFormat(ScaleOutBlocker blocker) =>
         blocker switch
         {
-            { IsTimer: true } => "guard the timer of {0} with a distributed lock",
+            { Kind: ScaleOutBlockerKind.Migration } => "lock {0}",
+            { Kind: ScaleOutBlockerKind.Identity } => "replace {0}",
+            { Kind: ScaleOutBlockerKind.Timer } => "run the timer of {0} once per period",
             { RuleId: RuleIds.MissingBackplane or RuleIds.CriticalState } => "add a backplane for {0}",
             _ => MoveStepFormat,
         };

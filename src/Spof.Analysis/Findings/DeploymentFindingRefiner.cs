@@ -89,7 +89,7 @@ internal static class DeploymentFindingRefiner
                     is { IsReplicated: true }
             select (program.Component!.Id, Blocker: premises.CreateBlocker(finding));
         var blockersById = blockers
-            .DistinctBy(b => (b.Id, b.Blocker.Name))
+            .DistinctBy(b => (b.Id, b.Blocker.Key))
             .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
         return blockersById.Count == 0 ? target : target with { Components = [.. target.Components.Select(AddBlockers)] };
 
@@ -171,6 +171,13 @@ internal static class DeploymentFindingRefiner
             return program.Workload.At.IsGuess ? reportedFinding : null;
         }
 
+        // Work whose condition is unknown is not reported, but it still keeps a second instance from being added.
+        var isWork = deferred.Finding.RuleId is RuleIds.JobWithoutLeader or RuleIds.UnlockedMigration;
+        if (minInstances > 1 && isWork)
+        {
+            isActive ??= true;
+        }
+
         if (isActive != true)
         {
             return isActive is null ? reportedFinding : null;
@@ -190,7 +197,7 @@ internal static class DeploymentFindingRefiner
         }
 
         reportedFinding = AddMitigation(reportedFinding, path, program);
-        if (deferred.WithSeveralInstances is not { } consequence)
+        if (deferred.WithSeveralInstances is not { } consequence || (configured.IsInUnknownBranch && !isWork))
         {
             return reportedFinding;
         }

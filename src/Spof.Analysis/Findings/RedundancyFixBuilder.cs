@@ -59,10 +59,10 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
             change = $"{change.TrimEnd('.')}, and use separate hosts.";
         }
 
-        var blockers = state.GetScaleOutBlockers(component);
+        var blockers = state.GetScaleOutBlockers(component).DistinctBy(blocker => blocker.Name).ToArray();
         var blockerList =
             blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
-        var stateCaution = blockers.Any(b => !b.IsTimer) ? CriticalStateFinder.SharedStateCaution : null;
+        var stateCaution = blockers.Any(b => b.Kind == ScaleOutBlockerKind.State) ? CriticalStateFinder.SharedStateCaution : null;
         string?[] cautions = [blockerList, stateCaution, fix.Caution];
         var caution = string.Join(' ', cautions.OfType<string>());
         return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
@@ -101,7 +101,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
         }
         else if (component.Cloud?.ZoneFix is { } zones && (domain is not null || HasZoneCheck(component)))
         {
-            if (zones != fix)
+            if (!fix.Change.StartsWith(zones.Change.TrimEnd('.'), StringComparison.Ordinal))
             {
                 yield return $"Then {Phrases.Uncapitalize(zones.Change)}";
             }

@@ -50,8 +50,24 @@ internal sealed class CodePremises(SystemModel system)
         finding.RuleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
         || RuleIds.IsStateRule(finding.RuleId);
 
+    /// <summary>Returns the packages that are not restored, and whose name suggests that the owner of a program wrote them.</summary>
+    public static List<string> FindOwnMissingPackages(string programName, IEnumerable<CodeProject> projects) =>
+        [
+            .. projects
+                .SelectMany(project => project.Load.PackagesMissing)
+                .Where(id => id.Split('.')[0] == programName.Split('.')[0])
+                .Distinct(),
+        ];
+
     public static ScaleOutBlocker CreateBlocker(StateHolder state) =>
-        AddPremise(new(state.Name) { At = state.Evidence.FirstOrDefault()?.At }, state.Name);
+        AddPremise(
+            new(state.Name)
+            {
+                At = state.Evidence.FirstOrDefault()?.At,
+                Accesses = [.. state.Evidence.Skip(1).Take(2).Select(step => step.At)],
+            },
+            state.Name
+        );
 
     /// <summary>Describes what a second instance would not share, according to a finding about state.</summary>
     public ScaleOutBlocker CreateBlocker(CodeFinding finding)
@@ -65,11 +81,13 @@ internal sealed class CodePremises(SystemModel system)
             RuleIds.InMemoryDatabase => new("the in-memory database"),
             RuleIds.InMemoryTransport => new("the in-memory transport"),
             RuleIds.InMemorySession => new("the in-memory cache"),
-            RuleIds.LocalDataProtectionKeys => new("the Data Protection keys"),
+            RuleIds.UnlockedMigration => new("the database setup", ScaleOutBlockerKind.Migration),
+            RuleIds.LocalDataProtectionKeys when finding.Properties.LostContent is null => new("the Data Protection keys"),
             RuleIds.MissingBackplane => new("the SignalR messages"),
             RuleIds.CriticalState when finding.Properties.HoldsConnections => new($"the messages of {type}"),
-            RuleIds.JobWithoutLeader => new(type, IsTimer: true),
+            RuleIds.JobWithoutLeader => new(type, ScaleOutBlockerKind.Timer),
             RuleIds.LocalFileStorage => new("the local files"),
+            _ when finding.Properties.IsInstanceId => new($"the {finding.Properties.LostContent}", ScaleOutBlockerKind.Identity),
             _ when finding.Properties.LostContent is { } content => new($"the {content}"),
             _ => new(states.Find(state => state.Evidence.Any(step => step.At == at))?.Name ?? type),
         };
@@ -78,6 +96,7 @@ internal sealed class CodePremises(SystemModel system)
             {
                 At = at,
                 RuleId = finding.RuleId,
+                Fix = finding.Fix,
             },
             finding.RuleId == RuleIds.LocalFileStorage ? $"the files of {type}" : blocker.Name
         );
@@ -121,7 +140,12 @@ internal sealed class CodePremises(SystemModel system)
     private static ScaleOutBlocker AddPremise(ScaleOutBlocker blocker, string name)
     {
         var subject = $"{name} in {blocker.At?.Path}";
-        var statement = blocker.IsTimer ? $"only one instance may run {subject}" : $"{subject} must still be shared";
+        var statement = blocker.Kind switch
+        {
+            ScaleOutBlockerKind.Timer or ScaleOutBlockerKind.Migration => $"only one instance may run {subject}",
+            ScaleOutBlockerKind.Identity => $"only one instance may use {subject}",
+            _ => $"{subject} must still be shared",
+        };
         return blocker with { Premise = new(PremiseKind.Protection, statement, PremiseBasis.Read, blocker.At) };
     }
 
@@ -133,14 +157,14 @@ internal sealed class CodePremises(SystemModel system)
             return null;
         }
 
-        var owner = new NodeId(finding.ProjectId).Path.Split('.')[0];
-        var missing = _projects[finding.ProjectId].SelectMany(project => project.Load.PackagesMissing).ToList();
+        var projects = _projects[finding.ProjectId];
+        var missing = projects.SelectMany(project => project.Load.PackagesMissing).ToList();
 
         // The Aspire template of this name adds retries to every client, so their absence is not the likelier alternative.
         return Create(
             missing.FindAll(id => id.EndsWith("ServiceDefaults", StringComparison.OrdinalIgnoreCase)),
             PremiseBasis.Unknown
-        ) ?? Create(missing.FindAll(id => id.Split('.')[0] == owner), PremiseBasis.Guessed);
+        ) ?? Create(FindOwnMissingPackages(new NodeId(finding.ProjectId).Path, projects), PremiseBasis.Guessed);
 
         Premise? Create(List<string> packages, PremiseBasis basis) =>
             packages.Count == 0

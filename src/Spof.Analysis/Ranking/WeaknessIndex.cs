@@ -67,7 +67,7 @@ internal sealed class WeaknessIndex
     /// <summary>Returns true for a finding about data that one instance of a program keeps to itself.</summary>
     public static bool IsAboutState(Finding finding) =>
         finding.RuleId is RuleIds.StateBlocksScaleOut or RuleIds.LocalDatabaseFile
-        || (RuleIds.IsStateRule(finding.RuleId) && finding.RuleId != RuleIds.JobWithoutLeader);
+        || (RuleIds.IsStateRule(finding.RuleId) && finding.RuleId is not (RuleIds.JobWithoutLeader or RuleIds.UnlockedMigration));
 
     private static IEnumerable<SourcePosition> GetCodeLines(IEnumerable<Evidence> evidence) =>
         evidence.Where(item => item.Layer == EvidenceLayer.Code).Select(item => item.At with { Column = 1 });

@@ -221,7 +221,7 @@ internal sealed class FixCatalog
         var fix = CreateFix(kind, component, remedy, target =>
             TargetTransforms.CompleteRedundancy(addInstances(target), component.Id, domain)
         );
-        return fix with { StatefulComponentIds = _processState.GetScaleOutBlockers(component).Length > 0 ? [component.Id] : [] };
+        return fix with { StatefulComponentIds = _processState.IsStateful(component) ? [component.Id] : [] };
     }
 
     private IEnumerable<CandidateFix> GetDomainFixes(string domainId)
@@ -239,7 +239,7 @@ internal sealed class FixCatalog
             .Select(c => _index.Components[c])
             .Where(c => c.CanFail)
             .ToArray();
-        var stateful = Array.FindAll(componentsInDomain, c => _processState.GetScaleOutBlockers(c).Length > 0);
+        var stateful = Array.FindAll(componentsInDomain, _processState.IsStateful);
         var remedy = DescribeSpread(domain, componentsInDomain);
         if (stateful.Length > 0)
         {

@@ -560,7 +560,10 @@ internal sealed class ClientIntrinsics : IIntrinsic
     private static CallScope LimitStrengthByModel(EvaluatedCall call, ClientConnection connection, CallScope scope)
     {
         var models = scope.Graph.Dependencies.Models;
-        if (models.IsDegradingCall(call.ReceiverType?.Name ?? "", call.Name))
+        if (
+            models.IsDegradingCall(call.ReceiverType?.Name ?? "", call.Name)
+            && !ResilienceIntrinsics.WaitsForCacheLock(call, scope)
+        )
         {
             return scope.WithMaxStrength(
                 CallDependencyStrength.Soft,

@@ -6,18 +6,22 @@ namespace Spof.Fixing.Code;
 
 /// <summary>A code fix of the analyzer package, which also decides whether each edit is safe.</summary>
 /// <param name="Provider">The code fix.</param>
-/// <param name="Package">The package that the fixed code needs; null for none.</param>
-internal sealed record CodeFixEntry(SpofCodeFix Provider, string? Package = null)
+internal sealed record CodeFixEntry(SpofCodeFix Provider)
 {
-    /// <summary>The lowest version of a package that is known to have the API of the edit, or null. A scan may bind to a newer one than the project uses.</summary>
-    public (string Id, NuGetVersion Version)? MinVersion { get; init; }
+    /// <summary>The lowest package versions that work with the edit. A scan may bind to a newer one than the project uses.</summary>
+    public (string Id, NuGetVersion Version)[] MinVersions { get; init; } = [];
 
-    /// <summary>Returns true if a reference is older than <see cref="MinVersion"/>.</summary>
-    public bool IsTooOld(PackageReference package) =>
-        MinVersion is var (id, version)
-        && package.Id.Equals(id, StringComparison.OrdinalIgnoreCase)
-        && NuGetVersion.TryParse(package.Version, out var used)
-        && used < version;
+    /// <summary>Returns the advice to update a reference that is too old; null if there is none.</summary>
+    public string? FindRequiredUpdate(IEnumerable<PackageReference> packages) =>
+        (
+            from minimum in MinVersions
+            from package in packages
+            where
+                package.Id.Equals(minimum.Id, StringComparison.OrdinalIgnoreCase)
+                && NuGetVersion.TryParse(package.Version, out var used)
+                && used < minimum.Version
+            select $"Update {minimum.Id} to {minimum.Version} or later first."
+        ).FirstOrDefault();
 }
 
 /// <summary>Lists the code fixes of the analyzer package. It omits the fallback, which the user must complete in an editor.</summary>
@@ -28,11 +32,16 @@ internal static class CodeFixCatalog
         new(new HardCodedEndpointCodeFix()),
         new(new DatabaseWithoutRetryCodeFix()),
         new(new TransactionOutsideRetryCodeFix()),
-        new(new RedisBlocksStartupCodeFix()) { MinVersion = ("StackExchange.Redis", new(2, 5, 61)) },
+        new(new RedisBlocksStartupCodeFix()) { MinVersions = [("StackExchange.Redis", new(2, 5, 61))] },
         new(new UnprotectedClientCodeFix()),
         new(new StaleDnsCodeFix()),
         new(new CriticalStateCodeFix()),
-        new(new LocalDataProtectionKeysCodeFix(), "Microsoft.AspNetCore.DataProtection.StackExchangeRedis"),
+        new(new InMemorySessionCodeFix()),
+        new(new LocalDataProtectionKeysCodeFix()),
+        new(new MissingBackplaneCodeFix()),
+        new(new JobWithoutLeaderCodeFix()),
+        new(new UnlockedMigrationCodeFix()) { MinVersions = [("Npgsql.EntityFrameworkCore.PostgreSQL", new(8, 0, 0))] },
+        new(new RemoteLivenessCheckCodeFix()),
     ];
 
     public static CodeFixEntry? Find(string? ruleId) =>

@@ -17,38 +17,61 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
 
     /// <summary>Returns the edit that fixes a finding, with the package reference that it needs; null if there is none.</summary>
     public async Task<ProposedEdit?> ProposeAsync(CodeFindingKey key, CancellationToken cancellationToken) =>
-        CodeFixCatalog.Find(key.RuleId) is { } entry ? await ProposeAsync(entry, key, cancellationToken) : null;
+        CodeFixCatalog.Find(key.RuleId) is { } entry
+            ? await ProposeAsync(entry, key, mayAddPackage: true, cancellationToken)
+            : null;
 
-    private async Task<ProposedEdit?> ProposeAsync(CodeFixEntry entry, CodeFindingKey key, CancellationToken cancellationToken)
+    private async Task<ProposedEdit?> ProposeAsync(
+        CodeFixEntry entry,
+        CodeFindingKey key,
+        bool mayAddPackage,
+        CancellationToken cancellationToken
+    )
     {
         var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
-        if (
-            await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding)
-            || project.File.Packages.Any(entry.IsTooOld)
-        )
+        if (await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding))
         {
             return null;
         }
 
+        if (entry.FindRequiredUpdate(project.File.Packages) is { } update)
+        {
+            return ProposedEdit.Refuse(update, key.At);
+        }
+
         using var workspace = new CodeFixWorkspace(run.Projects, _root);
-        if (await workspace.FindEditAsync(entry.Provider, project, finding, cancellationToken) is var (edit, texts))
+        if (await workspace.FindEditAsync(entry.Provider, project, finding, cancellationToken) is not var (edit, texts))
+        {
+            return null;
+        }
+
+        if (edit.Refusal is null)
         {
             return Convert(edit, texts, run.Projects);
         }
 
-        if (
-            entry.Package is not { } id
-            || new PackageReferenceEditor(_root, project.File, readText).Add(id) is not [_, ..] changes
-        )
+        var changes =
+            edit.MissingPackage is { } id && mayAddPackage
+                ? new PackageReferenceEditor(_root, project.File, readText).Add(
+                    id,
+                    run.Projects.SelectMany(other => other.File.Packages)
+                )
+                : [];
+        if (changes.IsEmpty)
         {
-            return null;
+            return ProposedEdit.Refuse(edit.Refusal, key.At);
         }
 
         var files = UnsavedFiles.Extend(
             changes.Select(change => KeyValuePair.Create(Path.GetFullPath(change.Path, _root.Folder), change.After))
         );
-        var withPackage = await files.RunAsync(() => ProposeAsync(entry with { Package = null }, key, cancellationToken));
-        return withPackage is null ? null : withPackage with { Changes = withPackage.Changes.AddRange(changes) };
+        var withPackage = await files.RunAsync(() => ProposeAsync(entry, key, mayAddPackage: false, cancellationToken));
+        return withPackage is not { Refusal: null }
+            ? withPackage
+            : withPackage with
+            {
+                Changes = withPackage.Changes.AddRange(changes),
+            };
     }
 
     private ProposedEdit? Convert(CodeEdit edit, List<FileChange> texts, IEnumerable<ProjectAnalysisState> projects)

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
+using NuGet.Versioning;
 using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Files;
@@ -15,12 +16,19 @@ internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile 
     private const int OldestSupportedMajorVersion = 8;
 
     /// <summary>Returns the changes; none if the project has the package, or if the package does not support its framework.</summary>
-    public ImmutableArray<FileChange> Add(string id)
+    /// <param name="id">The package.</param>
+    /// <param name="existing">The references of all projects. None may be older than the package requires, or the restore fails.</param>
+    public ImmutableArray<FileChange> Add(string id, IEnumerable<PackageReference> existing)
     {
         var isSupported =
             project is { Framework.Version.Major: >= OldestSupportedMajorVersion, UnselectedFrameworks.IsEmpty: true };
         var isReferenced = project.Packages.Any(package => package.Id.Equals(id, StringComparison.OrdinalIgnoreCase));
-        if (!isSupported || isReferenced || ChooseVersion(id) is not { } version)
+        if (
+            !isSupported
+            || isReferenced
+            || existing.Any(package => IsDowngrade(id, package))
+            || ChooseVersion(id) is not { } version
+        )
         {
             return [];
         }
@@ -39,6 +47,28 @@ internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile 
 
     [GeneratedRegex(@"<ManagePackageVersionsCentrally>\s*false", RegexOptions.IgnoreCase)]
     private static partial Regex GetCentralManagementOffRegex();
+
+    /// <summary>The versions are the dependencies in the manifests of the packages that the fixes add.</summary>
+    private bool IsDowngrade(string id, PackageReference existing)
+    {
+        NuGetVersion? required = (id, existing.Id, project.Framework.Version.Major) switch
+        {
+            ("DistributedLock.Postgres", "Npgsql", _) => new(8, 0, 6),
+            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", 8) => new(8, 0, 7),
+            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", 9) => new(9, 0, 3),
+            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", _) => new(10, 0, 2),
+            ("Microsoft.Extensions.Caching.Postgres", "Npgsql.EntityFrameworkCore.PostgreSQL", var major) => new(major, 0, 0),
+            (
+                "Microsoft.Extensions.Caching.Postgres",
+                "Microsoft.Extensions.Options"
+                    or "Microsoft.Extensions.Caching.Abstractions",
+                _
+            ) => new(10, 0, 5),
+            (_, "StackExchange.Redis", _) when id.EndsWith("Redis", StringComparison.Ordinal) => new(2, 7, 27),
+            _ => null,
+        };
+        return required is not null && NuGetVersion.TryParse(existing.Version, out var used) && used < required;
+    }
 
     private static string? InsertItem(string text, string itemType, string id, string attributes)
     {
@@ -78,7 +108,9 @@ internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile 
         var tested = BundledLibraries.FindLatestVersion(id);
 
         var major = project.Framework.Version.Major;
-        return tested?.Major != major ? $"{major}.0.0" : tested?.ToNormalizedString();
+        return tested?.Major >= OldestSupportedMajorVersion && tested.Major != major
+            ? $"{major}.0.0"
+            : tested?.ToNormalizedString();
     }
 
     /// <summary>Returns the file that manages the package versions of the project; null if it states them itself.</summary>

@@ -59,10 +59,7 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
             && IsBicep(origin.Path)
         )
         {
-            return
-            [
-                [BlockEditor.Add(origin, path[^1..], wanted)],
-            ];
+            return AddToBlock(origin, path[^1..], wanted, hasParent: true);
         }
 
         if (deployment.Root.Kind == TargetKind.CloudFormation)
@@ -85,12 +82,7 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
         var isResourceBlock = ReadLines(resource.At.Path)[resource.At.Line]
             .TrimStart()
             .StartsWith("resource ", StringComparison.Ordinal);
-        return isResourceBlock
-            ?
-            [
-                [BlockEditor.Add(resource.At, path, wanted)],
-            ]
-            : [];
+        return isResourceBlock ? AddToBlock(resource.At, path, wanted, hasParent: !parent.IsNull) : [];
     }
 
     private static bool IsBicep(string path) => path.EndsWith(".bicep", StringComparison.Ordinal);
@@ -112,12 +104,66 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
     /// </summary>
     private IEnumerable<TextEdit[]> IntroduceParameter(SourcePosition at, Value current, Value wanted, string property)
     {
-        if (Path.GetExtension(at.Path) is not (".tf" or ".bicep") || current.Text is null)
+        if (current.Text is null)
         {
             return [];
         }
 
-        var parameter = new NewParameter($"{resource.Label} {property}", current, IsBicep(at.Path));
+        if (Path.GetExtension(at.Path) is not (".tf" or ".bicep"))
+        {
+            return IntroduceTemplateParameter(at, current, wanted, property);
+        }
+
+        var parameter = new NewParameter($"{resource.Label} {property}", current, wanted, IsBicep(at.Path));
+        return DeclareParameter(parameter, at, wanted, parameter.ReplaceLiteral(at));
+    }
+
+    /// <summary>Sets a property for all environments, or else from a parameter that is null in the other ones.</summary>
+    private IEnumerable<TextEdit[]> AddToBlock(SourcePosition block, string[] path, Value wanted, bool hasParent)
+    {
+        var parameter = new NewParameter($"{resource.Label} {path[^1]}", Value.Null, wanted, IsBicep(block.Path));
+        var withParameter = hasParent
+            ? DeclareParameter(
+                parameter,
+                block,
+                wanted,
+                [
+                    [parameter.AssignTo(block, path)],
+                ]
+            )
+            : [];
+        return withParameter.Prepend([BlockEditor.Add(block, path, wanted)]);
+    }
+
+    /// <summary>Replaces a number in the root template of ARM or CloudFormation with a parameter.</summary>
+    private IEnumerable<TextEdit[]> IntroduceTemplateParameter(SourcePosition at, Value current, Value wanted, string property)
+    {
+        if (
+            current.Data is not long
+            || !deployment.Root.SourcePaths.Contains(at.Path)
+            || deployment.Parameters.Paths.LastOrDefault() is not { } file
+        )
+        {
+            return [];
+        }
+
+        var name = NewParameter.FormatCamelCase($"{resource.Label} {property}");
+        var (reference, section, definition) =
+            deployment.Root.Kind == TargetKind.Arm
+                ? ($"\"[parameters('{name}')]\"", "parameters", Value.CreateMap(("type", "int"), ("defaultValue", current)))
+                : ($"{{ \"Ref\": \"{name}\" }}", "Parameters", Value.CreateMap(("Type", "Number"), ("Default", current)));
+        TextEdit[] others = [YamlEditor.SetInFile(at.Path, [section, name], definition), SetParameter(file, name, wanted)];
+        return TextEdit.ReplaceLiteral(at, current.Text!, reference).Select(edits => edits.Concat(others).ToArray());
+    }
+
+    /// <summary>Adds to each use of a new parameter its declarations, and its value for the analyzed environment.</summary>
+    private IEnumerable<TextEdit[]> DeclareParameter(
+        NewParameter parameter,
+        SourcePosition at,
+        Value wanted,
+        IEnumerable<TextEdit[]> uses
+    )
+    {
         var calls = resource
             .GetModuleCalls()
             .SkipWhile(call => call.Module != at.Path && call.Module != RepositoryPath.GetFolder(at.Path))
@@ -144,7 +190,7 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
             .. calls.Select(parameter.PassTo),
             .. calls.Append(at).Select(use => parameter.DeclareIn(use.Path)),
         ];
-        return parameter.ReplaceLiteral(at).Select(edits => edits.Concat(others).ToArray());
+        return uses.Select(edits => edits.Concat(others).ToArray());
     }
 
     /// <summary>Returns the name of the parameter whose default is at a position; null for any other literal.</summary>

@@ -8,11 +8,49 @@ namespace Spof.Fixing.Manifests;
 /// <summary>Decides which properties of a cloud resource an edit changes, by the rules in <c>edits.hcl</c>.</summary>
 /// <param name="component">The resource that a finding is about.</param>
 /// <param name="deployments">The deployments that form its system.</param>
-internal sealed class CloudResourceEditor(CatalogResource component, IReadOnlyList<CloudDeployment> deployments) : IWorkloadEditor
+/// <param name="livenessPath">A health endpoint of its program that checks no other system; null if there is none.</param>
+internal sealed class CloudResourceEditor(
+    CatalogResource component,
+    IReadOnlyList<CloudDeployment> deployments,
+    string? livenessPath
+) : IWorkloadEditor
 {
     private static readonly Lazy<HclBlock> Rules = new(() => ResourceCatalog.ParseEmbeddedFiles("edits.hcl"));
 
-    public EditAlternatives? Propose(EditKind kind, Func<string, string?> readText) => Propose(component, kind, readText);
+    public EditAlternatives? Propose(EditKind kind, Func<string, string?> readText) =>
+        kind == EditKind.IsolateLiveness ? ProposeLivenessPath(readText) : Propose(component, kind, readText);
+
+    private EditAlternatives? ProposeLivenessPath(Func<string, string?> readText)
+    {
+        var paths = component
+            .FlattenToList(component["containers"])
+            .Items.Select(container => component.GetAttribute(container, "liveness"))
+            .Where(path => !path.IsNull)
+            .DistinctBy(path => path.At)
+            .ToList();
+        if (
+            livenessPath is null
+            || paths is not [{ Unknown: null } current]
+            || FindDeployment(component.Resource) is not { } deployment
+        )
+        {
+            return null;
+        }
+
+        // The path can belong to another resource, such as a target group.
+        var description = new ProposedEdit($"probe liveness at {livenessPath}")
+        {
+            SuitsAllEnvironments = true,
+            MaxChangedValues = 1,
+        };
+        return new(
+            description,
+            new CloudPlacement(deployment, component.Resource, readText).Replace(current, livenessPath, "liveness path")
+        );
+    }
+
+    private CloudDeployment? FindDeployment(CloudResource resource) =>
+        deployments.FirstOrDefault(candidate => candidate.Resources.Contains(resource));
 
     private static Value Evaluate(CatalogResource resource, HclBlock rule, string attribute) =>
         rule.Attributes.TryGetValue(attribute, out var property) ? resource.EvaluateOrUnknown(property.Value) : Value.Null;
@@ -48,18 +86,15 @@ internal sealed class CloudResourceEditor(CatalogResource component, IReadOnlyLi
     private EditAlternatives? Apply(CatalogResource resource, HclBlock rule, Func<string, string?> readText)
     {
         var declared = resource.Resource;
-        switch (Evaluate(resource, rule, "blocked"))
+        var blocked = Evaluate(resource, rule, "blocked");
+        if (blocked is { Unknown: null, Text: { } reason })
         {
-            case { Unknown: { } unknown }:
-                return EditAlternatives.Refuse(
-                    $"It is unknown whether the resource supports the change: {unknown.Reason}.",
-                    declared.At
-                );
-            case { Text: { } reason }:
-                return EditAlternatives.Refuse(reason, declared.At);
+            return EditAlternatives.Refuse(reason, declared.At);
         }
 
-        if (deployments.FirstOrDefault(candidate => candidate.Resources.Contains(declared)) is not { } deployment)
+        var doubt = blocked.Unknown is { } input ? $"Check that its region and tier support this; {input.Reason}." : null;
+
+        if (FindDeployment(declared) is not { } deployment)
         {
             return null;
         }
@@ -101,13 +136,15 @@ internal sealed class CloudResourceEditor(CatalogResource component, IReadOnlyLi
             }
         }
 
+        var risk = Evaluate(resource, rule, "unsafe").Text;
         var description = new ProposedEdit(Evaluate(resource, rule, "summary").Text!)
         {
             ObjectNames = [Renderings.GetName(declared, deployment.Evaluation.Symbols)],
             MaxChangedValues = changes.Count + sharedValueCount,
+            SuitsAllEnvironments = Evaluate(resource, rule, "shared").Data is true,
             RaisesMaximum = Evaluate(resource, rule, "limited").Data is true,
             Caution = Evaluate(resource, rule, "caution").Text,
-            UnsafeReason = Evaluate(resource, rule, "unsafe").Text,
+            UnsafeReason = doubt is null ? risk : $"{risk} {doubt}".TrimStart(),
         };
         return new(description, TextEdit.CombineAlternatives(changes));
     }

@@ -35,7 +35,7 @@ internal sealed partial class HelmPlacement(
 
         if (change.FindValue(item.Node) is not { Text: not null } current)
         {
-            return AddField(item, change, workload);
+            return FindAnnotationValues(item, change) ?? AddField(item, change, workload);
         }
 
         var previous = new Value(YamlValueConverter.ResolvePlainScalar(current.Text, isHelm: false));
@@ -153,6 +153,22 @@ internal sealed partial class HelmPlacement(
         return AddSubchartKeys(current.At.Path, [name])
             .SelectMany(path => SetValue(path, change.Value, previous))
             .Select(edits => edits.Concat(reference).ToArray());
+    }
+
+    /// <summary>Returns the edits of the values from which a template copies its annotations; null for any other field or template.</summary>
+    private IEnumerable<TextEdit[]>? FindAnnotationValues(KubernetesObject item, FieldChange change)
+    {
+        var source = GetValuesPathRegex()
+            .Matches(readText(item.At.Path) ?? "")
+            .Select(match => match.Groups["path"].Value.Split('.'))
+            .FirstOrDefault(path => path[^1] == "annotations");
+        if (source is null || change.Path is not ["metadata", "annotations", ..])
+        {
+            return null;
+        }
+
+        var (name, value) = change.Path is [_, _, var key] ? new(key, change.Value) : change.Value.Entries.Single();
+        return AddSubchartKeys(item.At.Path, [.. source, name]).SelectMany(path => SetValue(path, value, value));
     }
 
     private IEnumerable<TextEdit[]> AddField(KubernetesObject item, FieldChange change, KubernetesObject workload)

@@ -96,6 +96,7 @@ internal sealed class KubernetesPlacement(IReadOnlyList<RenderedDeployment> sele
         var formatter = new YamlFormatter("");
         return string.Join('\n', operations.SelectMany(operation => formatter.FormatItem(operation, "")));
 
-        static string FormatPointer(string[] path) => "/" + string.Join('/', path);
+        static string FormatPointer(string[] path) =>
+            "/" + string.Join('/', path.Select(key => key.Replace("/", "~1", StringComparison.Ordinal)));
     }
 }

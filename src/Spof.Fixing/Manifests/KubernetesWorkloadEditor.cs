@@ -38,6 +38,7 @@ internal sealed class KubernetesWorkloadEditor(
             EditKind.SpreadOverHosts => SpreadOverHosts(source),
             EditKind.SpreadOverZones => SpreadOverZones(source),
             EditKind.AllowEviction => AllowEviction(source),
+            EditKind.EnableAffinity => EnableAffinity(),
             EditKind.AllowLongerStartup => new(new($"allow {StartupSeconds} s for startup"), source, ListStartupProbeChanges),
             EditKind.IsolateLiveness => new(
                 new($"probe liveness at {livenessPath}") { SuitsAllEnvironments = true },
@@ -70,7 +71,9 @@ internal sealed class KubernetesWorkloadEditor(
         new(ProposedEdit.Refuse(reason, at), source);
 
     private static IEnumerable<FieldChange> RaiseToTwo(KubernetesObject item, string key, string nextKey) =>
-        item.Spec?[key]?.IntegerValue is null or 1 ? [new(["spec", key], 2) { NextKey = nextKey }] : [];
+        item.Spec?[key]?.IntegerValue is null or 1
+            ? [new(["spec", key], 2) { NextKey = nextKey, HelmSwitch = "runTwoReplicas" }]
+            : [];
 
     private static IEnumerable<FieldChange> ListSpreadChanges(KubernetesObject item, string topologyKey, string helmSwitch)
     {
@@ -155,31 +158,43 @@ internal sealed class KubernetesWorkloadEditor(
         var dataVolumes = workload.Volumes.Where(volume => volume.CanHoldPersistentData).ToList();
         if (dataVolumes.Find(volume => volume.IsPerInstance || volume.Kind == VolumeKind.Host) is { } data)
         {
-            return Refuse(source, "It keeps data on a volume that a second replica would not share.", data.At.At);
+            return Refuse(
+                source,
+                "It keeps data on a volume that a second replica would not share. Move the data to a database or blob storage.",
+                data.At.At
+            );
         }
 
         if (workload.Placement.SingleHostVolume is { } claim)
         {
-            return Refuse(source, "It mounts a ReadWriteOnce volume, which only one host can attach.", claim.At);
+            return Refuse(
+                source,
+                "It mounts a ReadWriteOnce volume, which only one host can attach. Use ReadWriteMany or blob storage.",
+                claim.At
+            );
         }
 
         if (source.Spec?.Find("strategy", "type") is { Text: "Recreate" } strategy)
         {
             return Refuse(
                 source,
-                "Its strategy is Recreate, which suggests that two instances must not run together.",
+                "Its strategy is Recreate, which suggests that two instances must not run together. If they may, use RollingUpdate.",
                 strategy.At
             );
         }
 
         if (source.Spec?.Find("template", "spec", "nodeName") is { Text.Length: > 0 } node)
         {
-            return Refuse(source, "Its pods are bound to one node, where a second one may not be able to run.", node.At);
+            return Refuse(
+                source,
+                "Its pods are bound to one node, where a second one may not be able to run. Remove nodeName.",
+                node.At
+            );
         }
 
         if (workload.ScaleToZero is { } idle)
         {
-            return Refuse(source, "Its autoscaler stops it when it is idle.", idle.At.At);
+            return Refuse(source, "Its autoscaler stops it when it is idle. Raise its minimum to keep it running.", idle.At.At);
         }
 
         var description = new ProposedEdit("run 2 replicas")
@@ -210,6 +225,44 @@ internal sealed class KubernetesWorkloadEditor(
             ? new(description, source, item => RaiseToTwo(item, "replicas", "selector"))
             : new(description with { Summary = "run at least 2 replicas" }, scaler, item => RaiseToTwo(item, minKey, maxKey));
     }
+
+    private ObjectChange? EnableAffinity()
+    {
+        const string Annotation = "nginx.ingress.kubernetes.io/affinity";
+        var at = workload.BalancerWithoutAffinity?.At;
+        var balancer = objects
+            .GetByKind("Ingress")
+            .Concat(objects.GetByKind("Service"))
+            .Where(item => item.At.Path == at?.Path && item.At.Line <= at.Line)
+            .MaxBy(item => item.At.Line);
+        var description = new ProposedEdit("enable session affinity") { SuitsAllEnvironments = true };
+        if (balancer is { Kind: "Service" })
+        {
+            const string Reason =
+                "Affinity by client address works only if the load balancer keeps that address, and the node of a client.";
+            return new(description with { UnsafeReason = Reason }, balancer, _ =>
+                [new(["spec", "sessionAffinity"], "ClientIP") { NextKey = "ports" }]
+            );
+        }
+
+        var ingressClass = balancer?.Spec?["ingressClassName"]
+            ?? balancer?.Node.Find("metadata", "annotations", "kubernetes.io/ingress.class");
+        return ingressClass?.Text == "nginx"
+            ? new(
+                description with
+                {
+                    UnsafeReason = "The annotation works only with ingress-nginx, and only for clients that keep cookies.",
+                },
+                balancer!,
+                item => [SetAnnotation(item, Annotation, "cookie")]
+            )
+            : null;
+    }
+
+    private static FieldChange SetAnnotation(KubernetesObject item, string name, string value) =>
+        item.Node.Find("metadata", "annotations")?.Entries is [var first, ..]
+            ? new(["metadata", "annotations", name], value) { NextKey = first.Key }
+            : new(["metadata", "annotations"], Value.CreateMap((name, value))) { NextKey = "name" };
 
     private KubernetesObject? FindAutoscaler(KubernetesObject source) =>
         ScalingReader.IndexAutoscalers(objects).GetValueOrDefault((source.Kind, source.Namespace, source.Name));

@@ -69,7 +69,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
         source switch
         {
             AspireProjectSource project => new AspireProjectEditor(project.At, project.Replicas),
-            CloudResourceSource cloud => new CloudResourceEditor(cloud.Resource, cloud.Deployments),
+            CloudResourceSource cloud => new CloudResourceEditor(cloud.Resource, cloud.Deployments, livenessPath),
             KubernetesWorkloadSource(var cluster, var workload, var objects) => new KubernetesWorkloadEditor(
                 workload,
                 objects,

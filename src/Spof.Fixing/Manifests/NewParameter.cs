@@ -6,9 +6,10 @@ namespace Spof.Fixing.Manifests;
 
 /// <summary>Creates the edits that declare and use a new Bicep parameter or Terraform variable.</summary>
 /// <param name="description">The words of its name.</param>
-/// <param name="defaultValue">The literal that it replaces.</param>
+/// <param name="defaultValue">The literal that it replaces, or null for a property that was not set.</param>
+/// <param name="wanted">The value for production, which gives the type.</param>
 /// <param name="isBicep">False for Terraform.</param>
-internal sealed class NewParameter(string description, Value defaultValue, bool isBicep)
+internal sealed class NewParameter(string description, Value defaultValue, Value wanted, bool isBicep)
 {
     public string Name { get; } =
         isBicep ? FormatCamelCase(description) : string.Join('_', NameTokenizer.SplitIntoWords(description));
@@ -18,19 +19,22 @@ internal sealed class NewParameter(string description, Value defaultValue, bool 
 
     private string Reference => isBicep ? Name : $"var.{Name}";
 
-    private string DefaultLiteral => BlockEditor.FormatLiteral(defaultValue, isBicep);
+    private string DefaultLiteral => defaultValue.IsNull ? "null" : BlockEditor.FormatLiteral(defaultValue, isBicep);
 
     public static string FormatCamelCase(string words) =>
         JsonNamingPolicy.CamelCase.ConvertName(string.Concat(NameTokenizer.SplitIntoWords(words).Select(Phrases.Capitalize)));
 
     public IEnumerable<TextEdit[]> ReplaceLiteral(SourcePosition at) => TextEdit.ReplaceLiteral(at, DefaultLiteral, Reference);
 
-    public TextEdit PassTo(SourcePosition call)
+    public TextEdit PassTo(SourcePosition call) => AssignTo(call, ArgumentPath);
+
+    /// <summary>Adds a property with this value to a resource or a module call.</summary>
+    public TextEdit AssignTo(SourcePosition block, string[] path)
     {
         // The editor writes only literals, so the reference replaces a string afterwards.
         Value marker = $"reference to {Name}";
-        var edit = BlockEditor.Add(call, ArgumentPath, marker);
-        return new(call, text =>
+        var edit = BlockEditor.Add(block, path, marker);
+        return new(block, text =>
             edit.Apply(text)?.Replace(BlockEditor.FormatLiteral(marker, isBicep), Reference, StringComparison.Ordinal)
         );
     }
@@ -42,7 +46,7 @@ internal sealed class NewParameter(string description, Value defaultValue, bool 
 
     private string? Declare(string text)
     {
-        var type = defaultValue.Data switch
+        var type = (defaultValue.Data ?? wanted.Data) switch
         {
             bool => "bool",
             string => "string",
@@ -54,8 +58,9 @@ internal sealed class NewParameter(string description, Value defaultValue, bool 
             return null;
         }
 
+        var bicepDefault = defaultValue.IsNull ? "?" : $" = {DefaultLiteral}";
         string[] declaration = isBicep
-            ? [$"{header}{type} = {DefaultLiteral}"]
+            ? [header + type + bicepDefault]
             : [header + "{", $"  type    = {type}", $"  default = {DefaultLiteral}", "}"];
         var lines = new SourceLines(text);
         var lastParameter = Enumerable

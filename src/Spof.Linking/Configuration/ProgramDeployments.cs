@@ -96,7 +96,7 @@ internal static class ProgramDeployments
             is not { } name
         )
         {
-            return new(deferred.IsInBranch ? deferred with { WithSeveralInstances = null } : deferred, IsActive: true, setting);
+            return new(deferred, IsActive: true, setting) { IsInUnknownBranch = deferred.IsInBranch };
         }
 
         var results = deferred.CasesByProgram[name].Select(alternative => EvaluateCase(alternative, deferred, program));

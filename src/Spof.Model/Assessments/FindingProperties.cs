@@ -38,6 +38,12 @@ public static class FindingProperties
         /// <summary>What a volatile store holds, such as "scheduled jobs".</summary>
         public string? LostContent => properties.GetValueOrDefault(FindingKeys.LostContent);
 
+        /// <summary>True if <c>LostContent</c> is an ID that must differ between instances.</summary>
+        public bool IsInstanceId => properties.ContainsKey(FindingKeys.IsInstanceId);
+
+        /// <summary>True if replicas go wrong only when they start together, so that several of them do not raise the severity.</summary>
+        public bool IsRareWithReplicas => properties.ContainsKey(FindingKeys.IsRareWithReplicas);
+
         /// <summary>True if the client calls a third party.</summary>
         public bool CallsThirdParty => properties.ContainsKey(FindingKeys.CallsThirdParty);
 

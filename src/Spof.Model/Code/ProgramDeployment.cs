@@ -27,4 +27,8 @@ public sealed record ProgramDeployment
 /// <param name="Deferred">The finding.</param>
 /// <param name="IsActive">True if the code runs with these settings; null if that is unknown.</param>
 /// <param name="ConnectionSetting">The setting that holds the connection string, if the code rule could not see it; otherwise null.</param>
-public sealed record ConfiguredFinding(DeferredFinding Deferred, bool? IsActive, Setting? ConnectionSetting);
+public sealed record ConfiguredFinding(DeferredFinding Deferred, bool? IsActive, Setting? ConnectionSetting)
+{
+    /// <summary>True if the code is in a branch that no setting is known to select.</summary>
+    public bool IsInUnknownBranch { get; init; }
+}

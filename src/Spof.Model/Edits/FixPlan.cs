@@ -25,12 +25,21 @@ public sealed record FindingFix(Finding Finding, FixStatus Status)
     /// <summary>The reason why no edit is made; null if the finding is fixable or no edit is known.</summary>
     public Refusal? Refusal { get; init; }
 
+    /// <summary>The manual steps that a second instance requires, in addition to that of <see cref="Refusal"/>.</summary>
+    public ImmutableArray<Refusal> FurtherObstacles { get; init; } = [];
+
+    /// <summary>The guess on which the edits rely, as a sentence; null if there is none.</summary>
+    public string? Assumption { get; init; }
+
+    /// <summary>True if a step is unsafe, or if the edits rely on a guess.</summary>
+    public bool NeedsConsent => Assumption is not null || Steps.Any(step => step.UnsafeReason is not null);
+
     /// <summary>The steps as one phrase, such as "run 2 replicas, then spread them over hosts".</summary>
     public string Summary => string.Join(", then ", Steps.Select(step => step.Summary).Distinct());
 
     /// <summary>The caveats of all steps, including the risks of unsafe steps that the user has allowed.</summary>
     public IEnumerable<string> Cautions =>
-        Steps.SelectMany(step => new[] { step.UnsafeReason, step.Caution }).OfType<string>().Distinct();
+        Steps.SelectMany(step => new[] { step.UnsafeReason, step.Caution }).Append(Assumption).OfType<string>().Distinct();
 
     /// <summary>The combined change to each file.</summary>
     public ImmutableArray<FileChange> Changes => FileChange.Combine(Steps.SelectMany(step => step.Changes));

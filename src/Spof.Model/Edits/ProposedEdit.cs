@@ -19,6 +19,9 @@ public enum EditKind
     /// <summary>Add or extend a startup probe.</summary>
     AllowLongerStartup,
     IsolateLiveness,
+
+    /// <summary>Send all requests of a client to the same instance.</summary>
+    EnableAffinity,
 }
 
 /// <summary>The whole text of a file before and after an edit. It may contain secrets.</summary>
@@ -81,6 +84,9 @@ public sealed record ProposedEdit(string Summary)
     /// <summary>True if it costs nothing and is right for every environment, so that it may change all of them.</summary>
     public bool SuitsAllEnvironments { get; init; }
 
+    /// <summary>The obstacle to a second instance that the edit removes; null for any other edit.</summary>
+    public ScaleOutBlocker? RemovedBlocker { get; init; }
+
     /// <summary>True if the edit changes an input of the C# analysis.</summary>
     public bool ChangesCode { get; init; }
 
@@ -89,6 +95,9 @@ public sealed record ProposedEdit(string Summary)
 
     /// <summary>The reason why the edit needs the user's explicit consent, in sentences; null if it does not.</summary>
     public string? UnsafeReason { get; init; }
+
+    /// <summary>What the scan has ruled out for this edit, as a sentence; null if it needs no such check.</summary>
+    public string? Checked { get; init; }
 
     /// <summary>The reason why the edit would do harm or is impossible; null if it can be tried.</summary>
     public Refusal? Refusal { get; init; }

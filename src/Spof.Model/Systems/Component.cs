@@ -223,16 +223,42 @@ public sealed record Component
     public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
 }
 
-/// <summary>In-process state, keys or a timer that must be moved out of the process before a second instance can run.</summary>
+/// <summary>Specifies why something keeps a program from running a second instance.</summary>
+public enum ScaleOutBlockerKind
+{
+    /// <summary>Data or keys that the instances would not share.</summary>
+    State,
+
+    /// <summary>Periodic work that every instance would repeat.</summary>
+    Timer,
+
+    /// <summary>A migration or seeding that the instances would run at the same time.</summary>
+    Migration,
+
+    /// <summary>An ID that must differ between the instances.</summary>
+    Identity,
+}
+
+/// <summary>Something in a program that must change before a second instance can run.</summary>
 /// <param name="Name">The display name, such as "CartStore._carts" or "the Data Protection keys".</param>
-/// <param name="IsTimer">
-/// True for periodic work that every instance would repeat; false for data that instances would not share.
-/// </param>
-public sealed record ScaleOutBlocker(string Name, bool IsTimer = false)
+/// <param name="Kind">What would go wrong with two instances.</param>
+public sealed record ScaleOutBlocker(string Name, ScaleOutBlockerKind Kind = ScaleOutBlockerKind.State)
 {
     /// <summary>The location in the code; null if it is unknown, or in a result read from a file.</summary>
     [JsonIgnore]
     public SourcePosition? At { get; init; }
+
+    /// <summary>For the user's own state, a statement that writes it and one that reads it; empty in a result read from a file.</summary>
+    [JsonIgnore]
+    public ImmutableArray<SourcePosition> Accesses { get; init; } = [];
+
+    /// <summary>The advice of its code rule; null if there is none, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public string? Fix { get; init; }
+
+    /// <summary>Identifies it within a program. Work needs a lock in each place, whereas data is moved once.</summary>
+    [JsonIgnore]
+    public string Key => Kind is ScaleOutBlockerKind.Timer or ScaleOutBlockerKind.Migration ? $"{Name} {At}" : Name;
 
     /// <summary>The premise that the instances would not share it; null for a volume.</summary>
     public Premise? Premise { get; init; }

@@ -27,16 +27,14 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
     {
         foreach (var fix in plan.GetFixes(FixStatus.Fixable))
         {
+            var title = HasSeparateSteps(fix)
+                ? $"{fix.Steps.Last(step => step.Checked is not null || step == fix.Steps[0]).Summary}, in {fix.Steps.Length} steps"
+                : fix.Summary;
             WrappedText
-                .Wrap("", $"{fix.Finding.NodeName}: {fix.Summary}", screen.Width)
+                .Wrap("", $"{fix.Finding.NodeName}: {title}", screen.Width)
                 .ForEach(line => output.WriteLine(screen.FormatBold(line)));
-            WriteEdit(output, screen, fix);
+            WriteSteps(output, screen, fix);
             output.WriteWithHangingIndent($"{Indent}resolves ", DescribeResolved(fix), screen.Width);
-            foreach (var caution in fix.Cautions)
-            {
-                output.WriteWithHangingIndent($"{Indent}caveat   ", caution, screen.Width);
-            }
-
             output.WriteLine();
         }
 
@@ -91,6 +89,39 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
                 .Distinct()
         );
 
+    /// <summary>Returns true for a fix whose steps change the code and then the deployment, or prepare a blocked change of it.</summary>
+    private static bool HasSeparateSteps(FindingFix fix) =>
+        fix is { Finding.Remedy.Edit: not null, Steps: [{ ChangesCode: true }, ..] }
+        && (fix.Steps.Length > 1 || fix.Status == FixStatus.Blocked);
+
+    private static void WriteSteps(TextWriter output, TerminalStyle screen, FindingFix fix)
+    {
+        var parts = HasSeparateSteps(fix) ? fix.Steps.Select(step => fix with { Steps = [step] }) : [fix];
+        foreach (var (index, part) in parts.Index())
+        {
+            if (HasSeparateSteps(fix))
+            {
+                output.WriteLine();
+                output.WriteWithHangingIndent($"{Indent}Step {index + 1}: ", part.Summary, screen.Width);
+            }
+
+            WriteEdit(output, screen, part);
+            WriteRemarks("checked  ", part.Steps.Select(step => step.Checked));
+            WriteRemarks("unsafe   ", part.Steps.Select(step => step.UnsafeReason));
+            WriteRemarks("caveat   ", part.Steps.Select(step => step.Caution));
+        }
+
+        WriteRemarks("unsafe   ", [fix.Assumption]);
+
+        void WriteRemarks(string label, IEnumerable<string?> remarks)
+        {
+            foreach (var remark in remarks.OfType<string>().Distinct())
+            {
+                output.WriteWithHangingIndent(Indent + label, remark, screen.Width);
+            }
+        }
+    }
+
     private static void WriteEdit(TextWriter output, TerminalStyle screen, FindingFix fix)
     {
         foreach (var line in FixPreview.FormatLines(fix))
@@ -110,6 +141,7 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
         {
             ["ruleId"] = finding.RuleId,
             ["name"] = finding.NodeName,
+            ["level"] = finding.Level.ToString().ToLowerInvariant(),
             ["fingerprint"] = finding.Fingerprint,
         };
 
@@ -129,10 +161,23 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
         var label = fix.Status == FixStatus.Blocked ? "Blocked: " : "Manual:  ";
         var reason = fix.Refusal?.Reason ?? fix.Finding.Fix;
         var location = (fix.Refusal?.At ?? fix.Finding.PrimaryEvidence?.At) is { } at ? $" ({at})" : "";
-        output.WriteWithHangingIndent(label, $"{fix.Finding.NodeName}, {fix.Finding.RuleId}: {reason}{location}", screen.Width);
+        var more =
+            hasDetails || fix.FurtherObstacles.IsEmpty
+                ? ""
+                : $" {Phrases.FormatCount(fix.FurtherObstacles.Length, "more obstacle", "more obstacles")}.";
+        output.WriteWithHangingIndent(
+            label,
+            $"{fix.Finding.NodeName}, {fix.Finding.RuleId}: {reason}{location}{more}",
+            screen.Width
+        );
+        foreach (var obstacle in fix.FurtherObstacles.Where(_ => hasDetails))
+        {
+            output.WriteWithHangingIndent("    and: ", $"{obstacle.Reason} ({obstacle.At})", screen.Width);
+        }
+
         if (hasDetails)
         {
-            WriteEdit(output, screen, fix);
+            WriteSteps(output, screen, fix);
             foreach (var line in FindExample(fix)?.Split('\n') ?? [])
             {
                 output.WriteLine($"{Indent}{SafeText.MakeSafe(line, 300)}".TrimEnd());
@@ -155,6 +200,12 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
             ["cautions"] = fix.Cautions.ToJsonArray(caution => caution),
             ["reason"] = fix.Refusal?.Reason,
             ["at"] = fix.Refusal?.At?.ToString(),
+            ["furtherObstacles"] = fix.FurtherObstacles.ToJsonArray(obstacle => new JsonObject
+            {
+                ["reason"] = obstacle.Reason,
+                ["at"] = obstacle.At?.ToString(),
+            }),
+            ["isSafe"] = fix is { Status: FixStatus.Fixable, NeedsConsent: false },
             ["edits"] = TextHunk.ListReplacements(fix.Changes)?.ToJsonArray(ConvertReplacement),
             ["example"] = FindExample(fix),
         };

@@ -115,9 +115,12 @@ internal sealed partial class FixCommand
             stderr.WriteLine("spof: The scan is inconclusive, so findings may be missing. Run 'spof doctor' for the reason.");
         }
 
+        var names = _scan.Input.GetNames(parsed);
         var options = new FixOptions
         {
             AllowsUnsafe = parsed.GetValue(_unsafe),
+            AllowsUnsafeNotes = parsed.GetValue(_notes) || names.Any(GetRuleIdRegex().IsMatch),
+            PreparesBlockedSteps = names.Length > 0,
             IsForPatch = _scan.Output.GetFormat(parsed) == DiffFormat,
         };
         var original = new EditedSystem(new Rescanner(request), scan);

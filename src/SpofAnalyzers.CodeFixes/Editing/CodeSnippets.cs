@@ -19,6 +19,10 @@ internal static class CodeSnippets
     public static IEnumerable<string> NumberNames(string name) =>
         Enumerable.Range(2, int.MaxValue - 2).Select(number => name + number).Prepend(name);
 
+    /// <summary>Returns the name of a project without the characters that a C# or SQL string would have to escape.</summary>
+    public static string GetApplicationName(Compilation project) =>
+        string.Concat(project.AssemblyName!.Where(c => char.IsLetterOrDigit(c) || c is '.' or '-' or '_'));
+
     /// <summary>Returns the line ending that a file uses.</summary>
     public static SyntaxTrivia GetEndOfLine(SyntaxNode root) =>
         SyntaxFactory.EndOfLine(TextEdits.ConvertLineEndings("\n", root.SyntaxTree));

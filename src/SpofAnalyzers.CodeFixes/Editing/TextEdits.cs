@@ -72,6 +72,34 @@ internal static class TextEdits
         return [Replace(target.SyntaxTree, gap, keptText + opening), closing];
     }
 
+    /// <summary>Inserts lines before a statement of a block, at its indentation.</summary>
+    public static Replacement InsertLinesBefore(SyntaxNode statement, params string[] lines) =>
+        Prepend(statement, string.Concat(lines.Select(line => $"{line}\n{GetIndentation(statement)}")));
+
+    /// <summary>Inserts lines after a statement of a block, and after its trailing comment.</summary>
+    public static Replacement InsertLinesAfter(SyntaxNode statement, params string[] lines)
+    {
+        var end = statement
+            .GetTrailingTrivia()
+            .Where(trivia => trivia.IsKind(SyntaxKind.EndOfLineTrivia))
+            .Select(trivia => trivia.SpanStart)
+            .DefaultIfEmpty(statement.Span.End)
+            .First();
+        return Insert(statement.SyntaxTree, end, string.Concat(lines.Select(line => $"\n{GetIndentation(statement)}{line}")));
+    }
+
+    /// <summary>Imports the namespace of a type into the file of a node; returns nothing if the type is already in scope.</summary>
+    public static IEnumerable<SourceChange> Import(string namespaceName, string typeName, SyntaxNode node, SemanticModel model)
+    {
+        var root = node.SyntaxTree.GetRoot();
+        var changed = UsingDirectiveEditor.AddUsingIfMissing(root, model, node.SpanStart, namespaceName, typeName);
+        return changed == root
+            ? []
+            : changed
+                .SyntaxTree.GetChanges(node.SyntaxTree)
+                .Select(change => Replace(node.SyntaxTree, change.Span, change.NewText!));
+    }
+
     /// <summary>Replaces the root of the document. Annotated nodes are simplified and formatted.</summary>
     public static async Task<Replacement> ReplaceRootAsync(FixContext context, SyntaxNode root)
     {

@@ -15,12 +15,7 @@ internal static class ConfigurationAccessGenerator
         }
 
         string? builderConfiguration = null;
-        var member = GetEnclosingMember(model.GetEnclosingSymbol(node.SpanStart));
-        var readableVariables = model
-            .LookupSymbols(node.SpanStart)
-            .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member));
-        var nearestFirst = readableVariables.OrderBy(GetScopeDistance).ThenBy(s => s.Name, StringComparer.Ordinal);
-        foreach (var symbol in nearestFirst)
+        foreach (var symbol in ListVariables(node, model))
         {
             var type = GetVariableType(symbol);
             if (
@@ -43,6 +38,20 @@ internal static class ConfigurationAccessGenerator
         }
 
         return builderConfiguration;
+    }
+
+    /// <summary>Returns the nearest variable in scope whose type matches, or null.</summary>
+    public static string? FindVariable(SyntaxNode node, SemanticModel model, Func<ITypeSymbol?, bool> hasType) =>
+        ListVariables(node, model).FirstOrDefault(symbol => hasType(GetVariableType(symbol)))?.Name;
+
+    private static IEnumerable<ISymbol> ListVariables(SyntaxNode node, SemanticModel model)
+    {
+        var member = GetEnclosingMember(model.GetEnclosingSymbol(node.SpanStart));
+        return model
+            .LookupSymbols(node.SpanStart)
+            .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member))
+            .OrderBy(GetScopeDistance)
+            .ThenBy(s => s.Name, StringComparer.Ordinal);
     }
 
     private static bool HasConfigurationProperty(ITypeSymbol? type) =>

@@ -22,8 +22,11 @@ internal sealed record HelperClass(string Name, string Template)
     /// <summary>The text for each placeholder, which the template writes as <c>$Key$</c>.</summary>
     public (string Key, string Text)[] Values { get; init; } = [];
 
-    /// <summary>The name of the <c>#if</c> sections of the template to keep.</summary>
-    public string? Variant { get; init; }
+    /// <summary>The names of the <c>#if</c> sections of the template to keep.</summary>
+    public string[] Variants { get; init; } = [];
+
+    /// <summary>True if the class calls extension methods, so that it cannot be appended to a file with other imports.</summary>
+    public bool RequiresOwnFile { get; init; }
 
     /// <summary>A class that this one calls, or null. Its placeholder is the name of its template.</summary>
     public HelperClass? Dependency { get; init; }
@@ -35,7 +38,7 @@ internal sealed record HelperClass(string Name, string Template)
         var template = Regex.Replace(
             reader.ReadToEnd(),
             @"#if (?<name>\w+)\r?\n(?<code>.*?)#endif\r?\n",
-            section => section.Groups["name"].Value == Variant ? section.Groups["code"].Value : "",
+            section => Variants.Contains(section.Groups["name"].Value) ? section.Groups["code"].Value : "",
             RegexOptions.Singleline
         );
         return Values.Concat(values).Aggregate(template, (text, value) => text.Replace($"${value.Key}$", value.Text));

@@ -63,7 +63,7 @@ internal sealed class HelperWriter(FixContext context)
             .OrderBy(project => GetSelfAndReferences(project).Count())
             .ThenBy(project => project.AssemblyName, StringComparer.Ordinal)
             .FirstOrDefault(project => CanCompile(helper, project));
-        if (owner is null)
+        if (owner is null || (helper.RequiresOwnFile && !CanAddFile))
         {
             _isUnsupported = true;
             return ("", helper.Name);
@@ -92,6 +92,7 @@ internal sealed class HelperWriter(FixContext context)
         List<(string, string)> values =
         [
             ("Name", name),
+            ("Application", CodeSnippets.GetApplicationName(owner)),
             ("Modifiers", $"[System.CodeDom.Compiler.GeneratedCode(\"{ToolName}\", \"1\")]\n{accessibility}"),
         ];
         if (helper.Dependency is { } dependency)

@@ -1,111 +1,149 @@
 using Spof.Shared;
-using SpofAnalyzers.Code;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>
-/// Fixes SPOF4004 by storing the Data Protection keys in Redis. It uses the Redis connection string that the file already reads.
-/// </summary>
+/// <summary>Fixes SPOF4004 by storing the Data Protection keys in the database of the program, or else in its Redis server.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(LocalDataProtectionKeysCodeFix))]
 public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.LocalDataProtectionKeys)
 {
-    private const string ExtensionsNamespace = "Microsoft.AspNetCore.DataProtection";
-    private const string ExtensionsTypeName = "StackExchangeRedisDataProtectionBuilderExtensions";
+    private const string Namespace = "Microsoft.AspNetCore.DataProtection";
+    private const string Definition =
+        "CREATE TABLE shared_keys (application varchar(150), id int, content text NOT NULL, PRIMARY KEY (application, id))";
+    private const string Caution =
+        "Whoever can read the stored keys can forge cookies. Older cookies and links stay valid only on the machine that has the old keys.";
 
-    private protected override async ValueTask<CodeEdit?> CreateEditAsync(FixContext context)
+    /// <summary>The members with which a program protects data that it may store, or manages the keys itself.</summary>
+    private static readonly string[] DurableUses =
+    [
+        "CreateProtector",
+        "GetDataProtector",
+        "IDataProtectionProvider",
+        "IKeyManager",
+        "ProtectedLocalStorage",
+        "AddIdentityServer",
+        "UseDataProtection",
+    ];
+
+    private static readonly HelperClass Fallback = new("LocalKeyFallback", "LocalKeyFallback")
     {
-        var (root, node, model) = (context.Root, context.Node, context.Model);
-        if (
-            !context.Diagnostic.Properties.ContainsKey(FindingKeys.UsesDefaultKeys)
-            || node.FirstAncestorOrSelf<StatementSyntax>() is not { Parent: BlockSyntax or GlobalStatementSyntax } statement
-            || node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
-        )
-        {
-            return null;
-        }
-
-        if (model.Compilation.GetTypeByMetadataName($"{ExtensionsNamespace}.{ExtensionsTypeName}") is null)
-        {
-            return null;
-        }
-
-        // Stored data that the old keys protect would become unreadable.
-        if (
-            FindRedisConnectionName(root, model) is not { } name
-            || CallSearch.ContainsAnyIdentifier(
-                context.Application,
-                context.CancellationToken,
-                "CreateProtector",
-                "GetDataProtector"
-            )
-        )
-        {
-            return null;
-        }
-
-        var services = BuilderChainSyntax.GetFirstReceiver(call);
-        if (
-            model.GetTypeInfo(services).Type?.Name != "IServiceCollection"
-            || ConfigurationAccessGenerator.FormatConnectionStringRead(name, call, model) is not { } connection
-        )
-        {
-            return null;
-        }
-
-        var changed = InsertAfter(statement, CreateRegistration(services, connection, statement, model), root);
-        changed = UsingDirectiveEditor.AddUsingIfMissing(
-            changed,
-            model,
-            statement.SpanStart,
-            ExtensionsNamespace,
-            ExtensionsTypeName
-        );
-        return new(
-            $"Store the Data Protection keys in Redis (connection string '{name}')",
-            [await TextEdits.ReplaceRootAsync(context, changed).ConfigureAwait(false)]
-        )
-        {
-            UnsafeReason = "Users are signed out once, and other data that the existing keys protect becomes unreadable.",
-            Caution = "Redis then holds the keys unencrypted, and must persist them.",
-        };
-    }
-
-    /// <summary>Returns the connection string name in the arguments of a Redis library, if all such calls use the same one.</summary>
-    private static string? FindRedisConnectionName(SyntaxNode root, SemanticModel model)
-    {
-        var names =
-            from call in root.DescendantNodes().OfType<InvocationExpressionSyntax>()
-            where model.GetSymbolInfo(call).Symbol?.ContainingAssembly?.Name.Contains("Redis") == true
-            from read in call.ArgumentList.DescendantNodes().OfType<InvocationExpressionSyntax>()
-            where model.GetSymbolInfo(read).Symbol?.Name == "GetConnectionString"
-            select model.GetConstantValue(read.ArgumentList.Arguments.Last().Expression).Value as string;
-        var distinctNames = names.Distinct().ToList();
-        return distinctNames.Count == 1 ? distinctNames[0] : null;
-    }
-
-    private static StatementSyntax CreateRegistration(
-        ExpressionSyntax services,
-        string connection,
-        StatementSyntax previous,
-        SemanticModel model
-    )
-    {
-        var indent = previous.GetLeadingTrivia().LastOrDefault(trivia => trivia.IsKind(SyntaxKind.WhitespaceTrivia)).ToString();
-        var newLine = previous.GetTrailingTrivia().LastOrDefault(trivia => trivia.IsKind(SyntaxKind.EndOfLineTrivia)).ToString();
-        var options = CodeSnippets.FindUnusedName("redis", model, previous.SpanStart);
-        var application = SymbolDisplay.FormatLiteral(model.Compilation.AssemblyName!, quote: true);
-        var key = SymbolDisplay.FormatLiteral(model.Compilation.AssemblyName + ".DataProtection", quote: true);
-        string[] lines =
+        Usings =
         [
-            $"{services.WithoutTrivia()}.AddDataProtection().SetApplicationName({application}).PersistKeysToStackExchangeRedis(",
-            $"    StackExchange.Redis.ConnectionMultiplexer.Connect({connection}!, {options} => {options}.AbortOnConnectFail = false),",
-            $"    {key});",
-        ];
-        return SyntaxFactory.ParseStatement(string.Concat(lines.Select(line => indent + line + newLine)));
+            "System",
+            "System.Linq",
+            "System.Security.Cryptography",
+            Namespace,
+            SharedDatabase.ServicesNamespace,
+            "Microsoft.Extensions.Hosting",
+            "Microsoft.Extensions.Options",
+        ],
+        RequiredTypes = [],
+        RelatedNames = [],
+        RequiresOwnFile = true,
+    };
+
+    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+
+    private static CodeEdit? CreateEdit(FixContext context)
+    {
+        if (
+            context.GetProperty(FindingKeys.UsesDefaultKeys) is null
+            || HasOtherKeySettings(context)
+            || ServiceRegistrationSite.Find(context) is not { } site
+        )
+        {
+            return null;
+        }
+
+        if (context.FindMention(DurableUses) is { } use)
+        {
+            return CodeEdit.Refuse(
+                $"The existing keys may protect stored data ({FixContext.FormatLocation(use)}), which a new store would make unreadable. "
+                    + "Copy the key files to a shared store. Keep the application name; by default, it is the content root with a trailing slash."
+            );
+        }
+
+        var helpers = new HelperWriter(context);
+        var hasName = context.FindMention("SetApplicationName", "ApplicationDiscriminator") is not null;
+        var name = CodeSnippets.GetApplicationName(context.Model.Compilation);
+        var setup = $"{site.Services}.AddDataProtection()" + (hasName ? "" : $".SetApplicationName(\"{name}\")");
+        var fallback =
+            $"{helpers.Use(Fallback, site.Statement)}.AddTo({site.Services}{(hasName ? ", hadApplicationName: true" : "")});";
+        if (SharedDatabase.Find(context) is { } database)
+        {
+            var repository = helpers.Use(CreateRepository(database), site.Statement);
+            return new(
+                $"Store the Data Protection keys in the database of {database.Service.Name}",
+                Insert($"{setup};", $"{repository}.AddTo({site.Services});", fallback)
+            )
+            {
+                UnsafeReason = SharedDatabase.DescribeSchemaChange(Definition),
+                Caution = Caution,
+            };
+        }
+
+        if (ExistingConnections.FormatRedis(site.Statement, context) is not { } connection)
+        {
+            return null;
+        }
+
+        if (!context.HasType($"{Namespace}.StackExchangeRedisDataProtectionBuilderExtensions"))
+        {
+            return CodeEdit.RequirePackage($"{Namespace}.StackExchangeRedis");
+        }
+
+        var client = context.FormatType("StackExchange.Redis.ConnectionMultiplexer", site.Statement);
+        var (store, options) = (
+            context.FindUnusedName("keyStore", site.Statement),
+            context.FindUnusedName("redis", site.Statement)
+        );
+        var changes = Insert(
+            $"var {store} = new System.Lazy<{client}>(() =>",
+            $"    {client}.Connect({connection}!, {options} => {options}.AbortOnConnectFail = false));",
+            setup,
+            $"    .PersistKeysToStackExchangeRedis(() => {store}.Value.GetDatabase(), \"{name}.DataProtection\");",
+            fallback
+        );
+        return new("Store the Data Protection keys in Redis", changes)
+        {
+            UnsafeReason = null,
+            Caution = $"If Redis loses or evicts the keys, users are signed out. {Caution}",
+        };
+
+        IReadOnlyList<SourceChange> Insert(params string[] lines) =>
+            helpers.AddDeclarations([
+                site.Insert(lines),
+                .. TextEdits.Import(Namespace, "DataProtectionBuilderExtensions", site.Statement, context.Model),
+            ]);
     }
 
-    private static SyntaxNode InsertAfter(StatementSyntax previous, StatementSyntax added, SyntaxNode root) =>
-        previous.Parent is GlobalStatementSyntax global
-            ? root.InsertNodesAfter(global, [SyntaxFactory.GlobalStatement(added)])
-            : root.InsertNodesAfter(previous, [added]);
+    /// <summary>Returns true if some branch stores or encrypts the keys, which the edit would override or could not read.</summary>
+    private static bool HasOtherKeySettings(FixContext context) =>
+        context.Application.Trees.Any(tree =>
+            Code.SyntaxNameIndex.Get(tree, context.CancellationToken)
+                .FindCallNames(
+                    "PersistKeysTo*",
+                    "ProtectKeysWith*",
+                    "DisableAutomaticKeyGeneration",
+                    "UseEphemeralDataProtectionProvider"
+                )
+                .Any()
+        );
+
+    private static HelperClass CreateRepository(SharedDatabase database) =>
+        database.Table with
+        {
+            Name = "DatabaseKeyRepository",
+            Template = "DatabaseKeyRepository",
+            Usings =
+            [
+                "System.Collections.Generic",
+                "System.Data.Common",
+                "System.Xml.Linq",
+                $"{Namespace}.KeyManagement",
+                $"{Namespace}.Repositories",
+                SharedDatabase.ServicesNamespace,
+            ],
+            Values = [("Definition", Definition)],
+            Dependency = database.Table,
+        };
 }

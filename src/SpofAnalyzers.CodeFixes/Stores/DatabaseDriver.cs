@@ -41,7 +41,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
 
             RequiredTypes = [ConnectionType],
             RelatedNames = ["DbContextOptions", "DbContext", Prefix + "Connection", Prefix + "DataSource"],
-            Variant = Prefix,
+            Variants = [Prefix],
         };
 
     /// <summary>The connection wrapper through which Dapper calls <see cref="Failover"/>.</summary>
@@ -72,6 +72,20 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
             RelatedNames = Failover.RelatedNames,
             Dependency = Failover,
         };
+
+    /// <summary>Returns the usual driver of a server.</summary>
+    public static DatabaseDriver Get(Server server) => All.First(driver => driver.Server == server);
+
+    /// <summary>Returns the usual driver of each server that the application registers a client for.</summary>
+    public static List<DatabaseDriver> FindUsed(FixContext context)
+    {
+        var servers =
+            from tree in context.Application.Trees
+            from name in SyntaxNameIndex.Get(tree, context.CancellationToken).FindCallNames("Use*", "Add*")
+            from api in context.Application.Options.Models.GetMethodModels(name)
+            select api.Server;
+        return [.. All.Select(driver => driver.Server).Intersect(servers).Select(server => Get(server!))];
+    }
 
     /// <summary>Returns the driver that a provider call, a data source or a connection uses; null if it is unknown.</summary>
     public static DatabaseDriver? Find(SyntaxNode call, FixContext context)

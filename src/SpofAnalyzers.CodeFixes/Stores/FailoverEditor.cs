@@ -152,7 +152,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         TextEdits.InsertStatementBefore(node, statement, context.GetModel(node));
 
     /// <summary>Returns an interceptor that may set the address or the credentials of a connection, or null.</summary>
-    private ITypeSymbol? FindOpeningInterceptor()
+    public ITypeSymbol? FindOpeningInterceptor()
     {
         var (application, token) = (context.Application, context.CancellationToken);
         var declared =

@@ -12,7 +12,7 @@ internal sealed class StartupConnectionUses
         foreach (var tree in context.Trees)
         {
             var names = SyntaxNameIndex.Get(tree, cancellationToken);
-            foreach (var name in new[] { "Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync" })
+            foreach (var name in Rules.DatabaseMigrations.EntityFrameworkMethods)
             {
                 foreach (var call in names.GetCalls(name))
                 {

@@ -61,8 +61,9 @@ public sealed class CorrectionTests : IDisposable
     [Fact]
     public async Task An_edit_of_a_deployment_that_may_not_be_production_needs_a_confirmation()
     {
-        PremiseTests.CreateChart(1, 3).WriteTo(_folder, "");
+        PremiseTests.CreateChart(1, 3).AddProgram("desk", "", """app.MapGet("/", () => 1);""").WriteTo(_folder, "");
         Assert.Contains("The edit assumes that", await RunAsync("fix", "--write"), StringComparison.Ordinal);
+        Assert.Contains("unsafe   The edit assumes that", await RunAsync("fix", "--unsafe"), StringComparison.Ordinal);
         Assert.Equal("replicas: 1", Read("chart/values.yaml"));
 
         await AnswerAsync("desk", "is production", "confirm");

@@ -40,6 +40,18 @@ internal sealed class ShopFixture : IDisposable
         spec: { selector: { app: orders-db }, ports: [{ port: 5432 }] }
         """;
 
+    public const string WebProject = """
+        <Project Sdk="Microsoft.NET.Sdk.Web">
+          <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+        </Project>
+        """;
+
+    public const string WebProgram = """
+        var app = WebApplication.Create(args);
+        app.MapGet("/", () => 1);
+        app.Run();
+        """;
+
     /// <summary>A name that contains markup, a link, a mention, a formula and commands for two CI systems.</summary>
     public const string HostileName = "=<img src=x> [a](http://evil.example) @all | `b` \" ${HOME} ##vso[task.debug]x ::debug::y";
 

@@ -4,7 +4,7 @@ using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>Follows <c>docs/tutorial.md</c> on a copy of the sample. <c>SPOF_UPDATE=1</c> rewrites the output on the page.</summary>
+/// <summary>Follows <c>docs/tutorial.md</c> on copies of the samples. <c>SPOF_UPDATE=1</c> rewrites the output on the page.</summary>
 [Collection(nameof(ProcessState))]
 public sealed partial class TutorialTests
 {
@@ -15,7 +15,8 @@ public sealed partial class TutorialTests
     [EndToEnd]
     public async Task The_tutorial_shows_the_real_output_of_each_step()
     {
-        using var sample = new SampleCopy("FragileShop");
+        using var shop = new SampleCopy("FragileShop");
+        using var bookings = new SampleCopy("Bookings");
         var path = Path.Combine(Repository.Root, "docs", "tutorial.md");
         var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
         var steps = Step().Matches(page);
@@ -24,6 +25,7 @@ public sealed partial class TutorialTests
         foreach (var body in steps.Select(step => step.Groups["body"]))
         {
             var lines = body.Value.Split('\n');
+            var sample = body.Index < page.IndexOf("cd ../Bookings", StringComparison.Ordinal) ? shop : bookings;
             if (lines[0].StartsWith("--- ", StringComparison.Ordinal))
             {
                 ApplyEdit(sample.Folder, lines);

@@ -177,7 +177,7 @@ public sealed class CloudFixTests
         const string Using = "using 'main.bicep'\n";
         using var folder = new FixFolder(("main.bicep", BicepPlan), ("prod.bicepparam", Using), ("dev.bicepparam", Using));
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(["prod.bicepparam"], folder.ChangedPaths);
         Assert.Equal(Using + "param count = 2\n", folder.Read("prod.bicepparam"));
@@ -191,7 +191,7 @@ public sealed class CloudFixTests
         const string Main = "module app 'app.bicep' = {\n  name: 'app'\n}\n";
         using var folder = new FixFolder(("main.bicep", Main), ("app.bicep", BicepPlan));
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(["main.bicep"], folder.ChangedPaths);
         Assert.Equal(Main.Replace("}", "  params: {\n    count: 2\n  }\n}"), folder.Read("main.bicep"));
@@ -230,7 +230,7 @@ public sealed class CloudFixTests
             """;
         using var folder = new FixFolder(("azuredeploy.json", Template));
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(
             Template.Replace("\"name\": \"S1\"", "\"capacity\": 2,\n        \"name\": \"S1\""),

@@ -79,6 +79,7 @@ public sealed class CodeFixExampleTests
             }
         }
 
+        folder.Add(".editorconfig", $"[*.cs]\ndotnet_diagnostic.{rule}.severity = warning\n");
         return folder.Add("Shop/Shop.csproj", CreateProject("Microsoft.NET.Sdk.Web", references));
     }
 

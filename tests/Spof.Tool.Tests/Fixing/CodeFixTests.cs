@@ -95,7 +95,7 @@ public sealed class CodeFixTests
 
         var fix = (await folder.WriteAsync("web", "--unsafe"))[0]!;
 
-        Assert.Matches("^store the Data Protection keys in Redis .*, then run 2 replicas", $"{fix["summary"]}");
+        Assert.Matches("^store the Data Protection keys in Redis, then run 2 replicas", $"{fix["summary"]}");
         Assert.Equal([ProgramPath, ProjectPath, "web.yaml"], folder.ChangedPaths);
         Assert.Contains(
             "Include=\"Microsoft.AspNetCore.DataProtection.StackExchangeRedis\" Version=\"10.",

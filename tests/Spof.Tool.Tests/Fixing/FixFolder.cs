@@ -62,6 +62,10 @@ internal sealed class FixFolder : IDisposable
         return new([.. paths.Select(path => (path, File.ReadAllText(Path.Join(sample, path))))]);
     }
 
+    /// <summary>Adds the code of <see cref="Deployment"/>, without which its second replica is unsafe.</summary>
+    public FixFolder AddStatelessProgram(string folder = "") =>
+        Add(folder + "Web/Web.csproj", ShopFixture.WebProject).Add(folder + "Web/Program.cs", ShopFixture.WebProgram);
+
     public FixFolder Add(string path, string text)
     {
         _folder.WithFile(path, _originalTexts[path] = text);

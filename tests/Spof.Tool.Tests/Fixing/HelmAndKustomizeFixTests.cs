@@ -20,22 +20,22 @@ public sealed class HelmAndKustomizeFixTests
         .Replace("      app: web", "      {{- include \"web.labels\" . | nindent 6 }}");
 
     private static FixFolder CreateChart(string folder = "chart") =>
-        new(
+        new FixFolder(
             ($"{folder}/Chart.yaml", Chart),
             ($"{folder}/values.yaml", "# The defaults.\nreplicaCount: 1\n"),
             ($"{folder}/templates/_helpers.tpl", Helpers),
             ($"{folder}/templates/web.yaml", Template),
             ($"{folder}/templates/service.yaml", Service)
-        );
+        ).AddStatelessProgram();
 
     private static FixFolder CreateOverlays(string production) =>
-        new(
+        new FixFolder(
             ("base/kustomization.yaml", "resources:\n- web.yaml\n- service.yaml\n"),
             ("base/web.yaml", Deployment),
             ("base/service.yaml", Service),
             ("overlays/staging/kustomization.yaml", "resources:\n- ../../base\n"),
             ("overlays/prod/kustomization.yaml", "namePrefix: prod-\nresources:\n- ../../base\n" + production)
-        );
+        ).AddStatelessProgram();
 
     private static Task<string> RenderAsync(FixFolder folder, params string[] valuesFiles) =>
         folder.RunProgramAsync([
@@ -183,7 +183,7 @@ public sealed class HelmAndKustomizeFixTests
     {
         using var folder = CopySample(sample);
 
-        var fixes = await folder.WriteAsync();
+        var fixes = await folder.WriteAsync("--unsafe");
 
         var fixedNames = fixes
             .Where(fix => (string?)fix!["status"] == "fixable")

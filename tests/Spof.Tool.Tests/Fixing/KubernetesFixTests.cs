@@ -60,7 +60,7 @@ public sealed class KubernetesFixTests
     [Fact]
     public async Task A_preview_shows_the_edit_and_writes_nothing()
     {
-        using var folder = Create(Deployment);
+        using var folder = Create(Deployment).AddStatelessProgram();
 
         var output = await folder.RunAsync("fix");
 
@@ -69,7 +69,7 @@ public sealed class KubernetesFixTests
             output,
             StringComparison.Ordinal
         );
-        Assert.Contains("Its code was not scanned.", output, StringComparison.Ordinal);
+        Assert.Contains("checked  No further state", output, StringComparison.Ordinal);
         Assert.Contains("1 fix, 0 blocked, 0 manual. Nothing was written.", output, StringComparison.Ordinal);
         Assert.Empty(folder.ChangedPaths);
     }
@@ -79,7 +79,7 @@ public sealed class KubernetesFixTests
     [InlineData("\uFEFF", "\r\n")]
     public async Task A_second_replica_gets_a_host_spread_and_all_other_characters_stay(string mark, string lineEnding)
     {
-        using var folder = Create(mark + Deployment.ReplaceLineEndings(lineEnding));
+        using var folder = Create(mark + Deployment.ReplaceLineEndings(lineEnding)).AddStatelessProgram();
 
         await folder.WriteAsync();
 
@@ -89,7 +89,7 @@ public sealed class KubernetesFixTests
     [Fact]
     public async Task A_missing_replica_count_is_added()
     {
-        using var folder = Create(Deployment.Replace("  replicas: 1 # enough so far\n", ""));
+        using var folder = Create(Deployment.Replace("  replicas: 1 # enough so far\n", "")).AddStatelessProgram();
 
         await folder.WriteAsync();
 
@@ -102,7 +102,8 @@ public sealed class KubernetesFixTests
     public async Task Under_an_autoscaler_its_minimum_changes(string limits)
     {
         using var folder = Create(Deployment.Replace("  replicas: 1 # enough so far\n", ""))
-            .Add("hpa.yaml", CreateAutoscaler(limits));
+            .Add("hpa.yaml", CreateAutoscaler(limits))
+            .AddStatelessProgram();
 
         await folder.WriteAsync();
 
@@ -111,11 +112,11 @@ public sealed class KubernetesFixTests
     }
 
     [Fact]
-    public async Task A_maximum_of_one_for_unscanned_code_rises_only_on_request()
+    public async Task A_second_replica_of_unscanned_code_is_added_only_on_request()
     {
         using var folder = Create(Deployment).Add("hpa.yaml", CreateAutoscaler("maxReplicas: 1"));
 
-        await folder.AssertBlockedAsync("allows only one replica");
+        await folder.AssertBlockedAsync("The code of 'web' was not scanned");
         await folder.WriteAsync("SPOF7001", "--unsafe");
 
         Assert.Equal(CreateAutoscaler("minReplicas: 2\n  maxReplicas: 2"), folder.Read("hpa.yaml"));
@@ -169,7 +170,7 @@ public sealed class KubernetesFixTests
     [Fact]
     public async Task All_definitions_of_an_object_change_together()
     {
-        using var folder = Create(Deployment).Add("web-istio.yaml", Deployment);
+        using var folder = Create(Deployment).Add("web-istio.yaml", Deployment).AddStatelessProgram();
 
         await folder.WriteAsync();
 
@@ -210,6 +211,17 @@ public sealed class KubernetesFixTests
         );
     }
 
+    [Fact]
+    public async Task Consent_to_a_second_replica_does_not_include_the_zone_spread()
+    {
+        using var folder = Create(Deployment);
+
+        var fixes = await folder.WriteAsync("web", "--unsafe");
+
+        Assert.Equal(Fixed, folder.Read("web.yaml"));
+        Assert.EndsWith("add --unsafe --notes.", $"{fixes[^1]!["reason"]}", StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("\n", "")]
     [InlineData("\r\n", "deploy/")]
@@ -219,7 +231,7 @@ public sealed class KubernetesFixTests
         using var folder = new FixFolder(
             (path, Deployment.TrimEnd().ReplaceLineEndings(lineEnding)),
             (subfolder + "service.yaml", Service)
-        );
+        ).AddStatelessProgram(subfolder);
         await folder.RunProgramAsync("git", "init", "--quiet");
 
         var (_, patch, _) = await Commands.ShopFixture.RunAsync(
@@ -237,7 +249,7 @@ public sealed class KubernetesFixTests
     [Fact]
     public async Task The_reports_of_a_scan_show_the_same_edit()
     {
-        using var folder = Create(Deployment);
+        using var folder = Create(Deployment).AddStatelessProgram();
 
         var sarif = JsonNode.Parse(await folder.RunAsync("scan", "--format", "sarif"))!;
         var comment = await folder.RunAsync("scan", "--format", "comment");

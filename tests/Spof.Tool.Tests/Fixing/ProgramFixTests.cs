@@ -10,7 +10,7 @@ public sealed class ProgramFixTests
 
     [Theory]
     [InlineData("AddDistributedMemoryCache()", 2)]
-    [InlineData("AddQuartz(q => q.UsePersistentStore(s => s.UseClustering()))", 2)]
+    [InlineData("""AddQuartz(q => { q.SchedulerId = "AUTO"; q.UsePersistentStore(s => s.UseClustering()); })""", 2)]
     [InlineData("AddQuartz(q => q.UsePersistentStore(s => { }))", 1)]
     [InlineData("AddQuartz()", 1)]
     public async Task A_cache_or_a_clustered_scheduler_allows_a_second_instance(string registration, int replicas)
@@ -89,7 +89,7 @@ public sealed class ProgramFixTests
             ("templates/service.yaml", FixFolder.Service)
         );
 
-        await folder.WriteAsync("SPOF7001");
+        await folder.WriteAsync("SPOF7001", "--unsafe");
 
         Assert.Contains("webReplicas: 2", folder.Read("values-prod.yaml"), StringComparison.Ordinal);
         Assert.Contains(

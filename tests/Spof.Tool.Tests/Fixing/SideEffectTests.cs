@@ -59,7 +59,7 @@ public sealed class SideEffectTests
             ("web/templates/web.yaml", $"{Deployment.Replace("replicas: 1", "replicas: {{ .Values.count }}")}---\n{Service}")
         );
 
-        var patch = await folder.RunAsync("fix", "--format", "diff");
+        var patch = await folder.RunAsync("fix", "--format", "diff", "--unsafe");
 
         Assert.Contains("+count: 2", patch, StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real-password", patch, StringComparison.Ordinal);

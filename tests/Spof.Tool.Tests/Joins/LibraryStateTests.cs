@@ -294,6 +294,42 @@ public sealed class LibraryStateTests
         Assert.Equal(FindingLevel.Note, await GetLevelAsync("HotChocolate", calls, "class News(ITopicEventSender sender);"));
     }
 
+    [Theory]
+    [InlineData("MQTTnet", """new MqttClientOptionsBuilder().WithClientId("desk")""", FindingLevel.Warning)]
+    [InlineData("MQTTnet", """new MqttClientOptionsBuilder().WithClientId(builder.Configuration["Id"])""", FindingLevel.Note)]
+    [InlineData("MQTTnet", "new MqttClientOptionsBuilder().WithClientId(Environment.MachineName)", null)]
+    [InlineData("IdGen", "new IdGenerator(0)", FindingLevel.Warning)]
+    [InlineData("IdGen", "new IdGenerator(Environment.ProcessId)", null)]
+    public async Task An_ID_that_must_differ_is_reported_if_replicas_share_it(string package, string code, FindingLevel? level) =>
+        Assert.Equal(level, await GetLevelAsync(package, $"AddLogging(); _ = {code}"));
+
+    [Theory]
+    [InlineData("""SetAsync("cart", 1)""", "", FindingLevel.Warning)]
+    [InlineData("""SetAsync("cart", 1)""", "HybridCacheEntryFlags Flags => HybridCacheEntryFlags.DisableLocalCache;", null)]
+    [InlineData("""GetOrCreateAsync("cart", _ => new ValueTask<int>(1))""", "", null)]
+    public async Task Entries_that_code_writes_to_HybridCache_are_state(string call, string options, FindingLevel? level)
+    {
+        var carts = $"class Carts(HybridCache cache) {{ public async Task Use() => await cache.{call}; {options} }}";
+
+        Assert.Equal(
+            level,
+            await GetLevelAsync("Microsoft.Extensions.Caching.Hybrid", "AddScoped<Carts>().AddHybridCache()", carts)
+        );
+    }
+
+    [Theory]
+    [InlineData("", FindingLevel.Warning)]
+    [InlineData(".WithRegisteredBackplane()", null)]
+    public async Task Entries_that_code_writes_to_FusionCache_need_a_backplane(string backplane, FindingLevel? level)
+    {
+        const string Carts = """class Carts(IFusionCache cache) { public void Save() => cache.Set("cart", 1); }""";
+
+        Assert.Equal(
+            level,
+            await GetLevelAsync("ZiggyCreatures.FusionCache", "AddScoped<Carts>().AddFusionCache()" + backplane, Carts)
+        );
+    }
+
     [Fact]
     public async Task A_method_of_the_same_name_on_a_database_model_registers_nothing()
     {

@@ -192,6 +192,8 @@ public sealed class ProtocolTests : IDisposable
     [Fact]
     public async Task A_quick_fix_edits_the_unsaved_text()
     {
+        _shop.Write("Web/Web.csproj", ShopFixture.WebProject);
+        _shop.Write("Web/Program.cs", ShopFixture.WebProgram);
         await using var editor = await TestEditor.StartAsync(_shop.Folder);
         await editor.OpenAsync(App);
         await editor.EditAsync(App, "# A new first line\n" + ShopFixture.Manifest);

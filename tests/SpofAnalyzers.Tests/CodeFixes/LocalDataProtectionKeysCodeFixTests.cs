@@ -1,53 +1,53 @@
 using SpofAnalyzers.CodeFixes;
-using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.CodeFixes;
 
 public sealed class LocalDataProtectionKeysCodeFixTests
 {
-    private static FixTest<DefaultRulesAnalyzer, LocalDataProtectionKeysCodeFix> Test => new("SPOF4004");
+    private const string Redis =
+        """services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString("Carts"));""";
+    private const string Database =
+        """services.AddDbContext<Shop>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Shop")));""";
 
-    [Theory]
-    [InlineData(
-        "builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString(\"Carts\"));",
-        "Carts"
-    )]
-    public Task The_keys_are_stored_in_the_Redis_that_the_program_uses(string cache, string connectionName) =>
-        Test.VerifyAsync(
-            $"""
-            using Microsoft.AspNetCore.DataProtection;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.[|AddRazorPages|]();
-            {cache}
-            """,
-            $"""
-            using Microsoft.AspNetCore.DataProtection;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddRazorPages();
-            builder.Services.AddDataProtection().SetApplicationName("TestProject").PersistKeysToStackExchangeRedis(
-                StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString("{connectionName}")!, redis => redis.AbortOnConnectFail = false),
-                "TestProject.DataProtection");
-            {cache}
-            """
-        );
+    [Fact]
+    public async Task The_keys_are_stored_in_the_Redis_that_the_program_uses()
+    {
+        var code = await Create(Redis).FixAllAsync();
+
+        Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", code, StringComparison.Ordinal);
+        Assert.Contains("""SetApplicationName("Host0")""", code, StringComparison.Ordinal);
+        Assert.Contains("LocalKeyFallback.AddTo(services);", code, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_database_is_preferred_and_its_new_table_needs_consent()
+    {
+        var solution = Create(Redis + Database);
+
+        var code = await solution.AssertUnsafeAsync("CREATE TABLE shared_keys");
+
+        Assert.Contains("DatabaseKeyRepository.AddTo(services);", code, StringComparison.Ordinal);
+        Assert.Empty(await solution.GetDiagnosticsAsync());
+    }
 
     [Theory]
     [InlineData("")]
+    [InlineData("if (args is []) " + Redis)]
     [InlineData(
-        """services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString("Carts")); object Encrypt(Microsoft.AspNetCore.DataProtection.IDataProtectionProvider p) => p.CreateProtector("a");"""
+        Redis
+            + """object Encrypt(Microsoft.AspNetCore.DataProtection.IDataProtectionProvider keys) => keys.CreateProtector("a");"""
     )]
-    public Task No_fix_is_offered_without_Redis_or_with_protected_data(string code) =>
-        new FixSolution(new LocalDataProtectionKeysCodeFix()).AddHost("services.AddRazorPages();" + code).AssertNoFixAsync();
+    [InlineData(
+        Redis
+            + "Microsoft.AspNetCore.DataProtection.DataProtectionBuilderExtensions.DisableAutomaticKeyGeneration(services.AddDataProtection());"
+    )]
+    public Task No_fix_is_offered_without_a_certain_store_or_if_old_keys_would_be_lost(string setup) =>
+        Create(setup).AssertNoFixAsync();
 
-    [Fact]
-    public Task A_store_that_the_user_chose_is_not_replaced()
-    {
-        const string source = """
-            using Microsoft.AspNetCore.DataProtection;
-            var builder = WebApplication.CreateBuilder(args);
-            builder.Services.AddDataProtection().[|PersistKeysToFileSystem|](new DirectoryInfo("/keys"));
-            """;
-        return Test.VerifyAsync(source, source);
-    }
+    private static FixSolution Create(string setup) =>
+        new FixSolution(new LocalDataProtectionKeysCodeFix()).AddHost(
+            "services.AddRazorPages();\n" + setup,
+            "class Shop(DbContextOptions<Shop> options) : DbContext(options);"
+        );
 }

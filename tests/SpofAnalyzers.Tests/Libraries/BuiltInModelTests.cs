@@ -47,6 +47,18 @@ public sealed class BuiltInModelTests
             },
             { "PostgreSql Host=pg", "Npgsql.NpgsqlDataSource.Create(\"Host=pg\")", "", "" },
             {
+                "PostgreSql Host=pg",
+                "WebApplication.CreateBuilder().Services.AddDistributedPostgresCache(o => o.ConnectionString = \"Host=pg\")",
+                "Microsoft.Extensions.Caching.Postgres",
+                "namespace Microsoft.Extensions.DependencyInjection; public class CacheOptions { public string ConnectionString { get; set; } = \"\"; } public static class Setup { public static void AddDistributedPostgresCache(this IServiceCollection services, System.Action<CacheOptions> setupAction) { } }"
+            },
+            {
+                "SqlServer Server=sql",
+                "WebApplication.CreateBuilder().Services.AddDistributedSqlServerCache(o => o.ConnectionString = \"Server=sql\")",
+                "Microsoft.Extensions.Caching.SqlServer",
+                "namespace Microsoft.Extensions.DependencyInjection; public class CacheOptions { public string ConnectionString { get; set; } = \"\"; } public static class Setup { public static void AddDistributedSqlServerCache(this IServiceCollection services, System.Action<CacheOptions> setupAction) { } }"
+            },
+            {
                 "OpenId https://login",
                 "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")",
                 "Microsoft.AspNetCore.Authentication.JwtBearer",

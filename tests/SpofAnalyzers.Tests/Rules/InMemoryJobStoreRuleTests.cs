@@ -92,7 +92,7 @@ public sealed class InMemoryJobStoreRuleTests
         "var useInMemory = args.Length > 0; builder.Services.AddHangfire(c => { if (useInMemory) { c.UseInMemoryStorage(); } });"
     )]
     [InlineData("\"x\".UseInMemoryStorage();")]
-    [InlineData("builder.Services.AddQuartz(q => q.UsePersistentStore(s => s.UseClustering()));")]
+    [InlineData("builder.Services.AddQuartz(q => { q.SchedulerId = \"AUTO\"; q.UsePersistentStore(s => s.UseClustering()); });")]
     [InlineData(
         "builder.Services.AddQuartz(q => { if (args.Length > 0) { q.UseInMemoryStore(); } else { q.UsePersistentStore(s => { }); } });"
     )]
@@ -103,6 +103,13 @@ public sealed class InMemoryJobStoreRuleTests
         "builder.Services.AddQuartz(q => q.SetProperty(\"quartz.jobStore.type\", \"Quartz.Impl.AdoJobStore.JobStoreTX, Quartz\"));"
     )]
     public Task Other_stores_are_not_reported(string services) => Test.VerifyAsync(CreateProgram(services));
+
+    [Theory]
+    [InlineData("q.UsePersistentStore(s => s.[|UseClustering|]());")]
+    [InlineData("q.UsePersistentStore(s => { }); q.[|ScheduleJob<IJob>|](t => t.StartNow());")]
+    [InlineData("""q.UsePersistentStore(s => { }); q.ScheduleJob<IJob>(t => t.WithIdentity("bills").StartNow());""")]
+    public Task The_defaults_of_a_persistent_Quartz_store_that_repeat_jobs_are_reported(string setup) =>
+        Test.VerifyAsync(CreateProgram($"builder.Services.AddQuartz(q => {{ {setup} }});"));
 
     [Fact]
     public Task A_store_from_configuration_is_recognized() =>

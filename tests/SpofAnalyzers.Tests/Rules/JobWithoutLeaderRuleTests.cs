@@ -18,6 +18,11 @@ public sealed class JobWithoutLeaderRuleTests
         public class SafePurge(ShopContext context, ILeases leases) { public async Task RunAsync() { if (await leases.AcquireAsync("purge")) { await context.SaveChangesAsync(); } } }
         """;
 
+    internal const string LockLibrary = """
+        namespace Medallion.Threading;
+        public static class Gate { public static System.Threading.Tasks.Task<System.IAsyncDisposable> AcquireAsync() => null!; }
+        """;
+
     private static RuleTest Test => new() { Analyzer = new OptInRulesAnalyzer(), Rule = "SPOF4009" };
 
     /// <summary>Creates a service. Only a service that acquires a lease has the lease in its constructor.</summary>
@@ -89,7 +94,7 @@ public sealed class JobWithoutLeaderRuleTests
     [Fact]
     public async Task The_message_names_the_service_and_the_write() =>
         Assert.Equal(
-            "'Cleanup' writes to a shared store ('SaveChangesAsync') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
+            "'Cleanup' writes to a shared store ('SaveChangesAsync') periodically on every instance. Every replica repeats the work. Claim each period in a shared store.",
             Assert
                 .Single(
                     await Test.RunAsync(
@@ -124,6 +129,31 @@ public sealed class JobWithoutLeaderRuleTests
     [InlineData("await Task.Delay(1000, stoppingToken); await context.SaveChangesAsync();")]
     [InlineData("foreach (var order in await orders.GetAllAsync()) { await orders.UpdateAsync(order); }")]
     public Task Other_services_are_not_reported(string loop) => Test.VerifyAsync(Host, CreateServiceSource("Cleanup", loop));
+
+    [Theory]
+    [InlineData("await using var held = await Gate.AcquireAsync(); await context.SaveChangesAsync();", true)]
+    [InlineData(
+        "await using var held = await Gate.AcquireAsync(); if (context.Orders.Any()) { await context.SaveChangesAsync(); }",
+        false
+    )]
+    [InlineData("if (await sql.ExecuteSqlRawAsync(Insert) == 1) { await context.SaveChangesAsync(); }", false)]
+    [InlineData("await sql.ExecuteSqlRawAsync(Insert); await context.SaveChangesAsync();", true)]
+    public Task A_period_must_be_claimed_or_its_work_marked_as_done(string tick, bool isReported)
+    {
+        var test = new RuleTest
+        {
+            Analyzer = new OptInRulesAnalyzer(),
+            Rule = "SPOF4009",
+            Libraries = [("DistributedLock.Core", LockLibrary)],
+        };
+        var loop = $$"""
+            const string Insert = "INSERT INTO periods VALUES (1) ON CONFLICT DO NOTHING";
+            var sql = context.Database;
+            while (await timer.WaitForNextTickAsync(stoppingToken)) { {{tick}} }
+            """;
+        var service = CreateServiceSource(isReported ? "[|Cleanup|]" : "Cleanup", loop);
+        return test.VerifyAsync(Host, $"using Medallion.Threading; using Microsoft.EntityFrameworkCore; {service}");
+    }
 
     [Fact]
     public Task A_loop_outside_of_hosted_services_is_not_reported() =>

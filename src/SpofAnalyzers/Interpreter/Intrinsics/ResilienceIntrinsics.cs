@@ -3,6 +3,14 @@ namespace SpofAnalyzers.Interpreter;
 /// <summary>Models libraries that run a callback and return its result: Polly and caches.</summary>
 internal sealed class ResilienceIntrinsics : IIntrinsic
 {
+    private static readonly string[] CacheLockerMethods =
+    [
+        "WithDistributedLocker",
+        "WithRedisDistributedLocker",
+        "WithRegisteredDistributedLocker",
+        "SetupDistributedLocker",
+    ];
+
     private static readonly MarkerValue FallbackPolicy = new(nameof(FallbackPolicy));
 
     /// <summary>
@@ -20,6 +28,15 @@ internal sealed class ResilienceIntrinsics : IIntrinsic
 
         // A cached value can come from another caller.
         return result is Constant or EnumMember or SymbolicBoolean ? Value.Unknown : result;
+    }
+
+    /// <summary>Returns true if a miss of FusionCache waits for a distributed lock without a timeout, and so until Redis is back (2.9.0).</summary>
+    public static bool WaitsForCacheLock(EvaluatedCall call, CallScope scope)
+    {
+        var program = scope.Graph.Program;
+        return call.Name is "GetOrSet" or "GetOrSetAsync"
+            && CacheLockerMethods.SelectMany(program.GetInvocations).Any()
+            && !program.GetAssignments("DistributedLockTimeout").Any();
     }
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)

@@ -52,6 +52,12 @@ internal sealed record CodePattern(CodePatternKind Kind, string[] Names)
     /// <summary>True if the assigned value or an argument must be a list with one item.</summary>
     public bool HasSingleItem { get; init; }
 
+    /// <summary>Where the assigned value or the first argument must come from: <c>constant</c> or <c>setting</c>; null for anywhere.</summary>
+    public string? ValueSource { get; init; }
+
+    /// <summary>Methods that the first argument, which must be a lambda, does not call.</summary>
+    public string[] CallbackWithout { get; init; } = [];
+
     public bool MatchesName(string name) => MatchesAny(Names, name) && !MatchesAny(Except, name);
 
     /// <summary>Returns true if a name matches one of the patterns, in which <c>*</c> stands for any text.</summary>

@@ -53,6 +53,9 @@ internal sealed record VolatileStore(Library Library, VolatileStoreKind Kind)
     /// <summary>What the store holds, as a noun phrase without an article.</summary>
     public string Content { get; init; } = "";
 
+    /// <summary>True if the content is an ID that must differ between instances, instead of data that they must share.</summary>
+    public bool IsInstanceId { get; init; }
+
     /// <summary>The message, in which <c>{member}</c> stands for the selecting member. Null for the standard message.</summary>
     public string? Message { get; init; }
 

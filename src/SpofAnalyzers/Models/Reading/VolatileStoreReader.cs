@@ -52,6 +52,7 @@ internal static class VolatileStoreReader
             ConfirmedBy = ReadPatterns(fields, "confirmedBy"),
             ClusteredBy = LibraryReader.ReadNames(fields, "clusteredBy"),
             Content = fields.GetRequiredString("content"),
+            IsInstanceId = fields.GetBoolean("instanceId"),
             Message = fields.GetString("message"),
             WithReplicas = fields.GetString("withReplicas"),
             Caveat = fields.GetObject("caveat", ReadCaveat),
@@ -113,6 +114,12 @@ internal static class VolatileStoreReader
             fields.ReportError("the names in this pattern must not have a type or namespace");
         }
 
+        var source = fields.GetString("valueFrom");
+        if (source is not (null or "constant" or "setting"))
+        {
+            fields.ReportError("'valueFrom' must be 'constant' or 'setting'");
+        }
+
         return pattern with
         {
             Except = fields.GetStrings("except"),
@@ -122,6 +129,8 @@ internal static class VolatileStoreReader
             AllowsAnyOrder = fields.GetBoolean("anyOrder"),
             Parameter = fields.GetString("parameter"),
             Values = fields.GetStrings("value"),
+            ValueSource = source,
+            CallbackWithout = fields.GetStrings("callbackWithout"),
             HasSingleItem = fields.GetBoolean("singleItem"),
             IsPartial = fields.GetBoolean("partial"),
         };

@@ -36,7 +36,13 @@ internal sealed class RemoteLivenessCheckRule() : OperationRule(Rule)
 
         if (HealthMappings.GetPath(mapping) is not { } path || !HealthPath.IsLivenessPath(path))
         {
-            return null;
+            // This finding is never reported. 'spof fix' uses it to add an endpoint, if a liveness probe calls this one.
+            return context.IsScan
+                ? CreateFinding(mapping.GetNameLocation(), Fix, "", "") with
+                {
+                    DependsOnDeployment = true,
+                }
+                : null;
         }
 
         if (

@@ -98,7 +98,7 @@ internal static class CatalogRuleRunner
     {
         var activeRules = RuleCatalog.All.Where(rule =>
             rule.AppliesTo(context)
-            && (rule.IsEnabledForMultipleReplicas || IsEnabled(rule, context))
+            && ((rule.IsEnabledForMultipleReplicas && context.IsScan) || IsEnabled(rule, context))
             && rule.HasTriggerAssembly(context)
         );
         return new([.. activeRules], context.Options.Models);
@@ -205,7 +205,7 @@ internal static class CatalogRuleRunner
         return from match in matches
             orderby match.Node.SpanStart
             from rule in match.Rules
-            select new RuleCheck(rule, () => [AnalyzeNode(rule, match.Node)]);
+            select new RuleCheck(rule, () => [DeferIfRuleIsDisabled(AnalyzeNode(rule, match.Node), rule, context)]);
 
         RuleFinding? AnalyzeNode(OperationRule rule, SyntaxNode node) =>
             rule.MayApplyToNode(node, context, cancellationToken)

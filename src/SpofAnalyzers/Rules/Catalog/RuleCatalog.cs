@@ -52,6 +52,7 @@ internal static class RuleCatalog
         new FireAndForgetTaskRule(),
         new InMemorySessionRule(),
         new LocalDataProtectionKeysRule(),
+        new GeneratedSigningKeyRule(),
         new MissingBackplaneRule(),
         VolatileStoreRule.Jobs,
         VolatileStoreRule.Cluster,
@@ -59,6 +60,7 @@ internal static class RuleCatalog
         new JobWithoutLeaderRule(),
         new LocalFileStorageRule(),
         VolatileStoreRule.LibraryState,
+        new UnlockedMigrationRule(),
         // SPOF5xxx automation and health
         new MissingHealthEndpointRule(),
         new DevelopmentOnlyHealthEndpointRule(),

@@ -48,7 +48,11 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
 
         if (node is not InvocationExpressionSyntax call)
         {
-            return node is AssignmentExpressionSyntax;
+            return node is AssignmentExpressionSyntax
+                || (
+                    node is ObjectCreationExpressionSyntax creation
+                    && names.GetExpressionType(creation)?.TypeKind is null or TypeKind.Error
+                );
         }
 
         var candidates = context.GetSemanticModel(call.SyntaxTree).GetSymbolInfo(call, cancellationToken).CandidateSymbols;
@@ -147,7 +151,38 @@ internal sealed class CodePatternMatcher(Library library, FactContext context, C
         && (pattern.Outside.Length == 0 || !IsInCallbackOf(pattern.Outside, node))
         && (pattern.Receivers.Length == 0 || IsChainedOn(pattern.Receivers, node))
         && (pattern.Parameter is null || MayHaveArgument(node, pattern.Parameter))
+        && (pattern.ValueSource is null || FindValueSource(node) == pattern.ValueSource)
+        && (pattern.CallbackWithout.Length == 0 || HasCallbackWithout(pattern.CallbackWithout, node))
         && (!pattern.HasSingleItem || HasSingleItem(node));
+
+    private string? FindValueSource(SyntaxNode node)
+    {
+        var operand = StoreRegistration.GetOperands(node).FirstOrDefault();
+        if (operand is null || GetOperation((operand as PostfixUnaryExpressionSyntax)?.Operand ?? operand) is not { } value)
+        {
+            return null;
+        }
+
+        if (value.ConstantValue.HasValue || ValueFlow.GetConstantText(value, context, cancellationToken) is not null)
+        {
+            return "constant";
+        }
+
+        var isCombined =
+            ValueFlow
+                .SearchOrigins([value], _ => false, context, cancellationToken)
+                .Any(origin => origin is IBinaryOperation or IInterpolatedStringOperation) != false;
+        return !isCombined && ValueFlow.ResolveAddress(value, context, cancellationToken).Source == AddressSource.ConfigurationKey
+            ? "setting"
+            : null;
+    }
+
+    private static bool HasCallbackWithout(string[] methods, SyntaxNode node) =>
+        StoreRegistration.GetOperands(node).FirstOrDefault() is LambdaExpressionSyntax callback
+        && !callback
+            .DescendantNodes()
+            .OfType<InvocationExpressionSyntax>()
+            .Any(call => methods.Contains(SyntaxNameIndex.GetSimpleName(call)));
 
     private string? FindTypeArgument(CodePattern pattern, SyntaxNode node)
     {

@@ -7,13 +7,13 @@ namespace SpofAnalyzers.Rules;
 internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
 {
     private const string FixText =
-        "Let only one replica run the job at a time. Use a lease or lock in the shared store, SKIP LOCKED, a Quartz cluster or Hangfire.";
+        "Claim each period in a shared store, or use a Quartz cluster or Hangfire. A lock in each tick prevents only overlap, not repetition.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.JobWithoutLeader,
         DiagnosticSeverity.Info,
         "Periodic job has no leader election",
-        "'{0}' {2} ('{1}') periodically without a lock or lease. Every replica repeats the work. Take a lock or lease in a shared store.",
+        "'{0}' {2} ('{1}') periodically on every instance. Every replica repeats the work. Claim each period in a shared store.",
         "Every replica runs every hosted service. Without leader election, a periodic job runs once per replica, or the service is limited to one replica.",
         isEnabledByDefault: false
     );
@@ -95,7 +95,12 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         var mayTakeLock =
             reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
             || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(CodeAccessLog.ReadSyntax(r, cancellationToken)));
-        if (mayTakeLock)
+        var operations = reachableBodies.SelectMany(body => body.Descendants()).ToList();
+        var claimsRow =
+            operations.Exists(operation => operation.ConstantValue.Value is string sql && StoreReads.IsConditionalInsert(sql))
+            && Array.Exists(calls, IsRowCountUsed);
+        var onlyPreventsOverlap = operations.Exists(IsLockOfOneTick) && !operations.Exists(StoreReads.IsRead);
+        if (claimsRow || (mayTakeLock && !onlyPreventsOverlap))
         {
             return null;
         }
@@ -108,10 +113,22 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         return DuplicatesWork(calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
     }
 
+    /// <summary>Returns true for a lock that is released before the next tick. Two instances then ran 20 times in 10 periods.</summary>
+    private static bool IsLockOfOneTick(IOperation operation) =>
+        DistributedLocks.IsLibraryLock(operation)
+        && operation.IsInLoop()
+        && operation.GetAncestors().FirstOrDefault(outer => outer is IUsingOperation or IUsingDeclarationOperation)
+            is { } declaration
+        && !RunsPeriodically((declaration as IUsingOperation ?? declaration.Parent!).Syntax);
+
+    private static bool IsRowCountUsed(IInvocationOperation call) =>
+        call.TargetMethod.Name.StartsWith("Execute", StringComparison.Ordinal)
+        && (call.Parent as IAwaitOperation ?? (IOperation)call).Parent is not IExpressionStatementOperation;
+
     private static bool DuplicatesWork(IInvocationOperation[] calls)
     {
         // Repeating a cleanup or a refresh is harmless.
-        if (!Array.Exists(calls, c => SendsMessage(c) || InsertsIntoSharedStore(c)))
+        if (!Array.Exists(calls, c => SendsMessage(c) || InsertsIntoSharedStore(c) || DatabaseMigrations.IsSeeding(c)))
         {
             return false;
         }

@@ -16,7 +16,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private const string FixText =
         "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs).";
 
-    private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
+    internal static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.LocalDataProtectionKeys,
         DiagnosticSeverity.Warning,
         "Data Protection keys are not shared",

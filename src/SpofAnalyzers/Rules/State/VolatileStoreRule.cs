@@ -116,6 +116,11 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
         var message = store.Message?.Replace("{member}", member)
             ?? $"'{member}' keeps {store.Content} in process memory. This state is not shared, and restarts lose it. {store.Fix}";
         var finding = Create(message) with { Caveat = caveat };
+        if (store.IsInstanceId)
+        {
+            finding = finding.WithProperty(FindingKeys.IsInstanceId, "true").WithProperty(FindingKeys.LostContent, store.Content);
+        }
+
         return store.WithReplicas is { } impact
             ? finding.WithMultiReplicaImpact(impact).WithProperty(FindingKeys.LostContent, store.Content)
             : finding;

@@ -3,24 +3,23 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Recognizes a program that migrates a database and exits. It needs no retries, because it is restarted when it fails.</summary>
 internal static class MigrationPrograms
 {
-    private static readonly string[] MigrationMethods =
-    [
-        "Migrate",
-        "MigrateAsync",
-        "EnsureCreated",
-        "EnsureCreatedAsync",
-        "PerformUpgrade",
-    ];
     private static readonly string[] RouteMethods = ["MapControllers", "MapGet", "MapPost", "MapRazorPages"];
     private static readonly string[] RunMethods = ["Run", "RunAsync", "Start", "StartAsync"];
 
     public static bool IsMigrationProgram(FactContext context, CancellationToken cancellationToken)
     {
         var identifiers = CompilationIdentifiers.Get(context);
-        return identifiers.ContainsAny(MigrationMethods, cancellationToken)
+        return identifiers.ContainsAny(DatabaseMigrations.Methods, cancellationToken)
             && !identifiers.ContainsAny(RouteMethods, cancellationToken)
             && (NeverRunsHost(context, cancellationToken) || StopsAfterMigration(context, cancellationToken));
     }
+
+    /// <summary>Returns true for a call that may start a host, or wait for its end.</summary>
+    public static bool RunsHost(IOperation operation) =>
+        operation is IInvocationOperation call
+        && MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, ["Run", "Start", "WaitForShutdown"])
+        && call.TargetMethod.DeclaringSyntaxReferences.IsEmpty
+        && CodePhase.IsSetupType(call.GetReceiver()?.UnwrapConversions().Type?.Name ?? "");
 
     private static bool NeverRunsHost(FactContext context, CancellationToken cancellationToken)
     {
@@ -51,6 +50,6 @@ internal static class MigrationPrograms
             .Search([.. stoppingMethods], Callees.GetCalls, cancellationToken)
             .GetNodes()
             .SelectMany(body => body.Syntax.DescendantNodes(node => node is not TypeDeclarationSyntax).OfType<SimpleNameSyntax>())
-            .Any(name => MigrationMethods.Contains(name.Identifier.ValueText));
+            .Any(name => DatabaseMigrations.Methods.Contains(name.Identifier.ValueText));
     }
 }

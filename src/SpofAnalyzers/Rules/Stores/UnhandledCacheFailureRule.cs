@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Rules;
 internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
 {
     private const string FixText =
-        "Treat a cache failure as a miss. Do so for both reads and writes, or use HybridCache (package Microsoft.Extensions.Caching.Hybrid), which does it for you.";
+        "Treat a cache failure as a miss. Do so for both reads and writes, or use HybridCache (package Microsoft.Extensions.Caching.Hybrid), whose local copies can be stale on other replicas.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.UnhandledCacheFailure,

@@ -8,6 +8,7 @@
 #   summary  What the edit does.
 #   blocked  The reason why the resource does not support the edit, or null.
 #   limited  True if a maximum of one instance must rise too.
+#   shared   True if the edit is free and right for every environment.
 #   unsafe   The reason why the edit needs --unsafe: it replaces or migrates the resource, or changes its tier.
 #   caution  The cost or risk.
 #
@@ -96,6 +97,28 @@ edit "Microsoft.App/containerApps" {
   set     = { "properties.template.scale.minReplicas" = 2, "properties.template.scale.maxReplicas" = this.most < 2 ? 2 : null }
   limited = this.most < 2
   caution = "Idle replicas are billed."
+}
+
+edit "Microsoft.App/containerApps" {
+  kinds   = ["EnableAffinity"]
+  summary = "enable session affinity"
+  set     = { "properties.configuration.ingress.stickySessions.affinity" = this.affinity == false ? "sticky" : null }
+  blocked = is(configuration.active_revisions_mode, "Multiple") ? "Session affinity requires the single revision mode." : null
+  shared  = true
+}
+
+edit "azurerm_linux_web_app" "azurerm_windows_web_app" "azurerm_app_service" {
+  kinds   = ["EnableAffinity"]
+  summary = "enable session affinity"
+  set     = { client_affinity_enabled = true }
+  shared  = true
+}
+
+edit "Microsoft.Web/sites" {
+  kinds   = ["EnableAffinity"]
+  summary = "enable session affinity"
+  set     = { "properties.clientAffinityEnabled" = true }
+  shared  = true
 }
 
 edit "azurerm_mssql_database" {

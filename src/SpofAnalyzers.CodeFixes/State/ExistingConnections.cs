@@ -1,0 +1,73 @@
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Shared;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Search;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Finds the connection strings that a program already uses, so that an edit needs no new setting.</summary>
+internal static class ExistingConnections
+{
+    /// <summary>Returns code that reads the only Redis connection string at a node; null if there is none.</summary>
+    public static string? FormatRedis(SyntaxNode node, FixContext context)
+    {
+        var options = FindCalls(context, "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache")
+            .SelectMany(call => call.FindPropertyAssignments("Configuration"))
+            .Select(assignment => assignment.Value);
+        var clients = FindCalls(context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
+            .Where(call => call.TargetMethod.ContainingAssembly.Name.Contains("Redis"));
+        return Format(options.Concat(clients.SelectMany(GetStrings)), node, context);
+    }
+
+    /// <summary>Returns code that reads the only PostgreSQL connection string at a node; null if there is none.</summary>
+    public static string? FormatPostgres(SyntaxNode node, FixContext context) =>
+        Format(FindCalls(context, "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource").SelectMany(GetStrings), node, context);
+
+    /// <summary>Returns code that reads the setting from which all the values come; null unless there is exactly one.</summary>
+    public static string? Format(IEnumerable<IOperation> values, SyntaxNode node, FixContext context)
+    {
+        const string Section = "ConnectionStrings:";
+        var keys = values.Select(value => FindKey(value, context)).Distinct().ToList();
+        if (
+            keys is not [{ } key]
+            || ConfigurationAccessGenerator.FindConfigurationExpression(node, context.Model) is not { } configuration
+        )
+        {
+            return null;
+        }
+
+        return key.StartsWith(Section, StringComparison.Ordinal)
+            ? ConfigurationAccessGenerator.FormatConnectionStringRead(key.Substring(Section.Length), node, context.Model)
+            : $"{configuration}[{SymbolDisplay.FormatLiteral(key, quote: true)}]";
+    }
+
+    /// <summary>Returns null for a value that has a default or further parts, because its setting may be missing or incomplete.</summary>
+    private static string? FindKey(IOperation value, FixContext context) =>
+        ValueFlow.SearchOrigins([value], _ => false, context.Application, context.CancellationToken).GetLeaves().ToList()
+            is [
+                IPropertyReferenceOperation { Property.IsIndexer: true }
+                or IInvocationOperation { TargetMethod.Name: "GetConnectionString" or "GetValue" },
+            ]
+        && ValueFlow.ResolveAddress(value, context.Application, context.CancellationToken)
+            is { Source: AddressSource.ConfigurationKey } address
+            ? address.Key
+            : null;
+
+    /// <summary>Omits conditional calls, because the deployment may lack their setting.</summary>
+    private static IEnumerable<IInvocationOperation> FindCalls(FixContext context, params string[] names) =>
+        names
+            .SelectMany(name => CallSearch.FindCallsByName(name, context.Application, context.CancellationToken))
+            .Where(call => SetupCalls.MayRun(call.Syntax, context.Application, context.CancellationToken))
+            .Where(call =>
+                Callers
+                    .Get(context.Application)
+                    .SearchOnlyCallers(call, context.CancellationToken)
+                    .Any(site => RegistrationConditions.IsConditional(site.Syntax)) == false
+            );
+
+    private static IEnumerable<IOperation> GetStrings(IInvocationOperation call) =>
+        call
+            .Arguments.Select(argument => argument.Value)
+            .Where(value => value.Type?.SpecialType == SpecialType.System_String)
+            .Take(1);
+}

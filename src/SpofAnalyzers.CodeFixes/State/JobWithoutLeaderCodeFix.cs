@@ -1,0 +1,199 @@
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Shared;
+using SpofAnalyzers.Code;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Fixes SPOF4009 by letting each tick claim its period in the database of the program.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(JobWithoutLeaderCodeFix))]
+public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLeader)
+{
+    private const string Definition =
+        "CREATE TABLE job_leases (job varchar(190) PRIMARY KEY, started bigint NOT NULL, expires bigint NOT NULL)";
+
+    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+
+    private static CodeEdit? CreateEdit(FixContext context)
+    {
+        if (context.Node is not ClassDeclarationSyntax type || SharedDatabase.Find(context) is not { } database)
+        {
+            return null;
+        }
+
+        if (type.DescendantNodes().Select(node => FindTick(node, context)).OfType<Tick>().ToList() is not [var tick])
+        {
+            return CodeEdit.Refuse(
+                "Run it in one PeriodicTimer loop without 'break' or 'return', so that each period can be claimed."
+            );
+        }
+
+        if (
+            ConfigurationAccessGenerator.FindVariable(tick.Work, context.Model, service =>
+                service?.Name is "IServiceScopeFactory" or "IServiceProvider"
+            )
+            is not { } scopes
+        )
+        {
+            return CodeEdit.Refuse(
+                $"Inject IServiceScopeFactory into {type.Identifier.ValueText}, so that it can claim each period in the database."
+            );
+        }
+
+        var helpers = new HelperWriter(context);
+        var lease = context.FindUnusedName("lease", tick.Work);
+        var job = SymbolDisplay.FormatLiteral(
+            $"{context.Model.Compilation.AssemblyName}.{type.Identifier.ValueText}",
+            quote: true
+        );
+        string[] skip = tick.Delay is null ? [tick.Exit] : [$"{tick.Delay}", tick.Exit];
+        List<SourceChange> changes =
+        [
+            TextEdits.InsertLinesBefore(
+                tick.Work,
+                [
+                    $"using var {lease} = {helpers.Use(CreateLease(database), tick.Work)}.TryClaim({scopes}.CreateScope, {job}, {tick.Period});",
+                    $"if ({lease} is null)",
+                    "{",
+                    .. skip.Select(line => $"    {line}"),
+                    "}",
+                ]
+            ),
+        ];
+        if (tick.Delay is not null)
+        {
+            changes.Add(TextEdits.InsertLinesBefore(tick.Delay, $"{lease}.Dispose();"));
+        }
+
+        return new($"Run {type.Identifier.ValueText} once per period on any instance", helpers.AddDeclarations(changes))
+        {
+            UnsafeReason =
+                $"The job must not work on the memory or files of its own instance. {SharedDatabase.DescribeSchemaChange(Definition)}",
+            Caution = "A restart no longer causes an extra run, and a tick is skipped while the database is unavailable.",
+        };
+    }
+
+    private static HelperClass CreateLease(SharedDatabase database) =>
+        database.Table with
+        {
+            Name = "JobLease",
+            Template = "JobLease",
+            Usings = ["System", "System.Threading", SharedDatabase.ServicesNamespace, "Microsoft.Extensions.Logging"],
+            Values = [("Definition", Definition)],
+            Dependency = database.Table,
+        };
+
+    private static Tick? FindTick(SyntaxNode node, FixContext context) =>
+        node switch
+        {
+            WhileStatementSyntax or DoStatementSyntax when context.GetOperation(node) is IWhileLoopOperation loop => FindLoopTick(
+                loop,
+                context
+            ),
+            BaseObjectCreationExpressionSyntax when context.GetOperation(node) is IObjectCreationOperation timer =>
+                FindCallbackTick(timer, context),
+            _ => null,
+        };
+
+    private static Tick? FindLoopTick(IWhileLoopOperation loop, FixContext context)
+    {
+        // A loop that can end by itself retries or drains something, and a nested one is not the whole job.
+        var jumps = loop
+            .Body.GetOperationsInSameFunction()
+            .Where(step =>
+                step is IReturnOperation || (step is IBranchOperation branch && branch.GetCorrespondingOperation() == loop)
+            )
+            .Where(step => !step.GetAncestors().OfType<ICatchClauseOperation>().Any())
+            .ToList();
+        if (
+            loop is not { Body: IBlockOperation { IsImplicit: false, Operations: [var first, ..] statements } }
+            || loop.IsInLoop()
+            || jumps.Exists(jump => jump is not IBranchOperation { BranchKind: BranchKind.Continue })
+        )
+        {
+            return null;
+        }
+
+        if (FindPeriod(loop.Condition!, loop, context) is { } timerPeriod)
+        {
+            return new(first.Syntax, timerPeriod, "continue;");
+        }
+
+        if (statements.Length > 1 && FindPeriod(first, loop, context) is { } leadingPeriod)
+        {
+            return new(statements[1].Syntax, leadingPeriod, "continue;");
+        }
+
+        return statements is [_, .., var last] && jumps.Count == 0 && FindPeriod(last, loop, context) is { } period
+            ? new(first.Syntax, period, "continue;", last.Syntax)
+            : null;
+    }
+
+    private static Tick? FindCallbackTick(IObjectCreationOperation timer, FixContext context) =>
+        context.Application.IsType(timer.Type, "System.Threading.Timer")
+        && timer.Arguments is [var callback, _, _, var period]
+        && SourceOperations
+            .Get(context.Application)
+            .GetDelegateBody(callback.Value, context.CancellationToken)
+            ?.DescendantsAndSelf()
+            .OfType<IBlockOperation>()
+            .FirstOrDefault()
+            is { Syntax: BlockSyntax { Statements: [var first, ..] } } body
+        && first.SyntaxTree == timer.Syntax.SyntaxTree
+        && FormatPeriod(period.Value, body, context) is { } text
+            ? new(first, text, "return;")
+            : null;
+
+    /// <summary>Returns the period for which a condition or a statement waits; null if it does not wait for a fixed time.</summary>
+    private static string? FindPeriod(IOperation code, IOperation loop, FixContext context) =>
+        code.UnwrapConversionsAndAwaits() switch
+        {
+            IExpressionStatementOperation statement => FindPeriod(statement.Operation, loop, context),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.ConditionalAnd } both => FindPeriod(
+                both.LeftOperand,
+                loop,
+                context
+            ) ?? FindPeriod(both.RightOperand, loop, context),
+            IInvocationOperation
+            {
+                TargetMethod: { Name: "WaitForNextTickAsync", ContainingType.Name: "PeriodicTimer" },
+                Instance: { } timer
+            } when FixContext.TargetsDotNet(context.Document.Project, 8) => $"{timer.Syntax}.Period",
+            IInvocationOperation { TargetMethod: { Name: "Delay", ContainingType.Name: "Task" }, Arguments: [var delay, ..] } =>
+                FormatPeriod(delay.Value, loop, context),
+            _ => null,
+        };
+
+    private static string? FormatPeriod(IOperation period, IOperation work, FixContext context)
+    {
+        var varies = period
+            .DescendantsAndSelf()
+            .Any(part =>
+                part switch
+                {
+                    IInvocationOperation call => call.TargetMethod.ContainingType.Name != nameof(TimeSpan),
+                    ILocalReferenceOperation local => LocalWrites.GetSingleValue(local) is not { } value
+                        || work.Syntax.Contains(value.Syntax),
+                    IMemberReferenceOperation use => use.Member.ContainingType.Name
+                        is nameof(DateTime)
+                            or nameof(DateTimeOffset)
+                            or nameof(Timeout),
+                    _ => false,
+                }
+            );
+        if (varies)
+        {
+            return null;
+        }
+
+        return period.Type?.Name == nameof(TimeSpan)
+            ? $"{period.Syntax}"
+            : $"{context.FormatType("System.TimeSpan", period.Syntax)}.FromMilliseconds({period.Syntax})";
+    }
+
+    /// <summary>One run of a periodic job.</summary>
+    /// <param name="Work">Its first statement.</param>
+    /// <param name="Period">The <see cref="TimeSpan"/> expression of its period.</param>
+    /// <param name="Exit">The statement that skips it.</param>
+    /// <param name="Delay">The statement that waits after it, which a skipped run must also execute; null if there is none.</param>
+    private sealed record Tick(SyntaxNode Work, string Period, string Exit, SyntaxNode? Delay = null);
+}

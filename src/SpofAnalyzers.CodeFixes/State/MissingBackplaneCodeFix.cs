@@ -1,0 +1,35 @@
+using Spof.Shared;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>Fixes SPOF4005 by sending the messages of hubs through the Redis server that the program already uses.</summary>
+[ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MissingBackplaneCodeFix))]
+public sealed class MissingBackplaneCodeFix() : SpofCodeFix(RuleIds.MissingBackplane)
+{
+    private const string Package = "Microsoft.AspNetCore.SignalR.StackExchangeRedis";
+
+    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+
+    private static CodeEdit? CreateEdit(FixContext context)
+    {
+        if (
+            $"{context.Node}" != "AddSignalR"
+            || context.Node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
+            || ExistingConnections.FormatRedis(call, context) is not { } connection
+        )
+        {
+            return null;
+        }
+
+        return context.HasType($"{Package}.RedisOptions")
+            ? new(
+                "Send the messages of hubs through Redis",
+                [TextEdits.AppendCall(call, $"AddStackExchangeRedis({connection}!)")]
+            )
+            {
+                UnsafeReason =
+                    "The hubs then require Redis. If several environments share that server, give each a 'channelPrefix' in its connection string.",
+            }
+            : CodeEdit.RequirePackage(Package);
+    }
+}

@@ -1,0 +1,94 @@
+using Microsoft.CodeAnalysis.Operations;
+using Spof.Shared;
+using SpofAnalyzers.Code;
+using SpofAnalyzers.Search;
+
+namespace SpofAnalyzers.CodeFixes;
+
+/// <summary>The relational database that a program already uses, in which its instances can share a table.</summary>
+/// <param name="Service">The context or data source that the program registers.</param>
+/// <param name="IsContext">True for an EF Core context.</param>
+internal sealed record SharedDatabase(ITypeSymbol Service, bool IsContext)
+{
+    public const string ContextType = "Microsoft.EntityFrameworkCore.DbContext";
+    public const string ServicesNamespace = "Microsoft.Extensions.DependencyInjection";
+
+    /// <summary>The class that runs statements in this database.</summary>
+    public HelperClass Table
+    {
+        get
+        {
+            string[] provider = IsContext ? ["Microsoft.EntityFrameworkCore"] : [];
+            return new("SharedTable", "SharedTable")
+            {
+                Usings = ["System", "System.Data.Common", "System.Transactions", .. provider, ServicesNamespace],
+                RequiredTypes = [],
+                RelatedNames = [],
+                RequiresOwnFile = true,
+                Variants = [IsContext ? "EntityFramework" : "DataSource"],
+                Values = [("Service", Service.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat))],
+            };
+        }
+    }
+
+    /// <summary>Returns the database of the user accounts, or else the only one; null if there is none or no clear choice.</summary>
+    public static SharedDatabase? Find(FixContext context)
+    {
+        // EnsureCreated does nothing if any table exists, so it must not run after the host has started.
+        if (context.FindMention("EnsureCreated", "EnsureCreatedAsync") is { } creation && !RunsBeforeHost(creation, context))
+        {
+            return null;
+        }
+
+        var registrations = context
+            .Application.Trees.SelectMany(tree =>
+                SyntaxNameIndex
+                    .Get(tree, context.CancellationToken)
+                    .FindMatchingCalls(
+                        "Add*DbContext",
+                        "AddDbContextPool",
+                        "AddDbContextFactory",
+                        "AddNpgsql*",
+                        "AddSqlServer",
+                        "AddEntityFrameworkStores",
+                        "AddSingleton"
+                    )
+            )
+            .Select(context.GetOperation)
+            .OfType<IInvocationOperation>()
+            .Select(call => call.TargetMethod)
+            .ToList();
+        var contexts = DatabaseDriver.FindUsed(context).Count == 0 ? [] : FindServices(registrations, ContextType);
+        var accounts = FindServices(registrations.Where(method => method.Name == "AddEntityFrameworkStores"), ContextType);
+        if (contexts.Count > 0)
+        {
+            var candidates = accounts.Count > 0 ? accounts : contexts;
+            return candidates is [var only] ? new(only, IsContext: true) : null;
+        }
+
+        var dataSource = registrations.Exists(method => method.Name == "AddNpgsqlDataSource")
+            ? context.Model.Compilation.GetTypeByMetadataName("Npgsql.NpgsqlDataSource")
+            : FindServices(registrations, "System.Data.Common.DbDataSource").FirstOrDefault();
+        return dataSource is null ? null : new(dataSource, IsContext: false);
+
+        List<ITypeSymbol> FindServices(IEnumerable<IMethodSymbol> methods, string baseType) =>
+            [
+                .. methods
+                    .SelectMany(method => method.TypeArguments.Take(1))
+                    .Where(type => context.Application.IsOrInherits(type, baseType))
+                    .Distinct<ITypeSymbol>(CrossCompilationSymbolComparer.Instance),
+            ];
+    }
+
+    /// <summary>Returns why an edit that adds a table is unsafe, with the statement to run.</summary>
+    public static string DescribeSchemaChange(string definition) =>
+        $"It creates a table on first use. If the program may not create tables, run this first: {definition};";
+
+    private static bool RunsBeforeHost(SyntaxNode name, FixContext context) =>
+        name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call
+        && context.GetOperation(call) is { } operation
+        && Callers
+            .Get(context.Application)
+            .SearchOnlyCallers(operation, context.CancellationToken)
+            .Any(site => CodePhase.IsHostedService(site.GetEnclosingSymbol()?.ContainingType)) == false;
+}

@@ -1,0 +1,279 @@
+using System.Text.Json.Nodes;
+using static Spof.Tool.Tests.Fixing.FixFolder;
+
+namespace Spof.Tool.Tests.Fixing;
+
+/// <summary>Tests the steps from one instance to two. <c>eng/two-instances</c> runs their results.</summary>
+public sealed class ScaleOutTests
+{
+    private const string ProgramPath = "Web/Program.cs";
+    private const string Database =
+        """builder.Services.AddDbContext<Shop>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Shop")));""";
+    private const string Redis =
+        """builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString("Cache"));""";
+    private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
+    private const string Worker = "builder.Services.AddHostedService<Billing>();";
+    private const string ChatHub = """class Chat : Hub { public Task Say() => Clients.All.SendAsync("said"); }""";
+    private const string GetShop = "var shop = app.Services.CreateScope().ServiceProvider.GetRequiredService<Shop>();\n";
+    private const string Bill =
+        "var shop = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>(); shop.Rows.Add(new(1)); shop.SaveChanges();";
+
+    [Fact]
+    public async Task A_migration_and_its_seeding_get_one_lock_and_the_replica_is_safe()
+    {
+        const string Setup = "shop.Database.Migrate();\nif (!shop.Rows.Any()) { shop.Rows.Add(new(1)); shop.SaveChanges(); }";
+        using var folder = Create(Database, GetShop + Setup);
+
+        var fix = await WriteAsync(folder);
+
+        Assert.StartsWith("migrate and seed under a database lock, then run 2 replicas", $"{fix["summary"]}");
+        Assert.Contains($"Acquire(shop.Database);\n{Setup}\nmigrationLock.Dispose();\n", folder.Read(ProgramPath));
+        Assert.Contains("DistributedLock.Postgres", folder.Read("Web/Web.csproj"));
+    }
+
+    [Fact]
+    public async Task The_lock_also_covers_the_check_for_pending_migrations()
+    {
+        const string Setup = "if (shop.Database.GetPendingMigrations().Any())\n{\n    shop.Database.Migrate();\n}";
+        using var folder = Create(Database, GetShop + Setup);
+
+        await WriteAsync(folder);
+
+        Assert.Contains($"Acquire(shop.Database);\n{Setup}", folder.Read(ProgramPath));
+    }
+
+    [Fact]
+    public async Task Seeding_without_a_migration_is_locked_from_its_check()
+    {
+        const string Setup = "if (!shop.Rows.Any()) { shop.Rows.Add(new(1)); shop.SaveChanges(); }";
+        using var folder = Create(Database, GetShop + Setup);
+
+        await WriteAsync(folder);
+
+        Assert.Contains($"Acquire(shop.Database);\n{Setup}", folder.Read(ProgramPath));
+    }
+
+    [Fact]
+    public async Task Any_other_write_at_startup_makes_the_replica_unsafe()
+    {
+        using var folder = Create(Database, GetShop + """shop.Database.ExecuteSqlRaw(File.ReadAllText("seed.sql"));""");
+
+        await folder.AssertBlockedAsync("may write to the database at startup", "SPOF7001");
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public async Task A_conditional_migration_is_reported_where_replicas_run(int replicas, bool isReported)
+    {
+        using var folder = Create(Database, GetShop + "if (shop.Database.GetPendingMigrations().Any()) shop.Database.Migrate();")
+            .Add("web.yaml", Deployment.Replace("replicas: 1", $"replicas: {replicas}"));
+
+        Assert.Equal(
+            isReported,
+            (await folder.RunAsync("scan", "-v", "detailed")).Contains("SPOF4013", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public async Task A_migration_that_nothing_awaits_blocks_the_replica()
+    {
+        using var folder = Create(Database, GetShop + "_ = shop.Database.MigrateAsync();");
+
+        await folder.AssertBlockedAsync("would migrate or seed the database at the same time", "SPOF7001", "--unsafe");
+    }
+
+    [Theory]
+    [InlineData(
+        "using var timer = new PeriodicTimer(TimeSpan.FromHours(1)); while (await timer.WaitForNextTickAsync(stop))",
+        "",
+        "timer.Period"
+    )]
+    [InlineData("while (!stop.IsCancellationRequested)", "\nawait Task.Delay(5000, stop);", "TimeSpan.FromMilliseconds(5000)")]
+    public async Task A_timer_claims_each_period_with_consent_to_its_table(string loop, string delay, string period)
+    {
+        using var folder = Create(Database + Worker, types: CreateWorker($"{loop}\n{{\n{Bill}{delay}\n}}"));
+
+        await folder.AssertBlockedAsync("steps are unsafe", "SPOF7001");
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Contains($"""JobLease.TryClaim(scopes.CreateScope, "Web.Billing", {period});""", folder.Read(ProgramPath));
+        Assert.Contains("CREATE TABLE job_leases", $"{fix["cautions"]}");
+        Assert.Contains("Deploy the code with one instance first", $"{fix["cautions"]}");
+        Assert.DoesNotContain("Each instance runs", $"{fix["cautions"]}");
+    }
+
+    [Fact]
+    public async Task A_timer_without_a_fixed_period_blocks_the_replica()
+    {
+        var loop = $"while (true) {{ {Bill} await Task.Delay(DateTime.Today.AddDays(1) - DateTime.Now, stop); }}";
+        using var folder = Create(Database + Worker, types: CreateWorker(loop));
+
+        await folder.AssertBlockedAsync("would repeat the timer of Billing", "SPOF7001", "--unsafe");
+    }
+
+    [Fact]
+    public async Task Keys_that_may_protect_stored_data_are_not_moved()
+    {
+        const string Route =
+            """app.MapPost("/cards", (IDataProtectionProvider keys) => keys.CreateProtector("a").Protect("1"));""";
+        using var folder = Create(Database + Cookies, Route);
+
+        await folder.AssertBlockedAsync("Copy the key files to a shared store", "SPOF7001", "--unsafe");
+    }
+
+    [Fact]
+    public async Task A_random_signing_key_blocks_the_replica()
+    {
+        const string Tokens = """
+            var key = new Microsoft.IdentityModel.Tokens.SymmetricSecurityKey(System.Security.Cryptography.RandomNumberGenerator.GetBytes(32));
+            builder.Services.AddAuthentication().AddJwtBearer(o => o.TokenValidationParameters.IssuerSigningKey = key);
+            """;
+        using var folder = Create(Tokens, packages: "Microsoft.AspNetCore.Authentication.JwtBearer");
+
+        await folder.AssertBlockedAsync("Read the signing key from a secret", "SPOF7001", "--unsafe");
+    }
+
+    [Theory]
+    [InlineData("\"orders\"", true)]
+    [InlineData("""builder.Configuration["Instance"]""", true)]
+    [InlineData("Environment.MachineName", false)]
+    [InlineData("""builder.Configuration["Instance"] + Guid.NewGuid()""", false)]
+    public async Task An_ID_that_must_differ_blocks_the_replica_if_it_is_fixed(string id, bool isBlocked)
+    {
+        using var folder = Create(
+            $"_ = new Confluent.Kafka.ConsumerConfig {{ GroupInstanceId = {id} }};",
+            packages: "Confluent.Kafka"
+        );
+
+        var fix = await WriteAsync(folder);
+
+        Assert.Equal(isBlocked, $"{fix["reason"]}".Contains("Give each instance its own", StringComparison.Ordinal));
+        Assert.Equal(isBlocked, folder.ChangedPaths.Length == 0);
+    }
+
+    [Fact]
+    public async Task Own_state_is_manual_and_the_other_steps_are_shown_but_not_written()
+    {
+        const string Routes = """
+            var carts = new System.Collections.Concurrent.ConcurrentDictionary<string, string>();
+            app.MapPut("/cart/{id}", (string id, string item) => carts[id] = item);
+            app.MapGet("/cart/{id}", (string id) => carts[id]);
+            """;
+        using var folder = Create(Database, GetShop + "shop.Database.Migrate();\n" + Routes);
+
+        var output = Unwrap(await folder.RunAsync("fix", "web", "--unsafe", "--write"));
+
+        Assert.Matches(@"which Web/Program.cs:\d+ writes and Web/Program.cs:\d+ reads", output);
+        Assert.Contains("Step 1: migrate and seed under a database lock", output);
+        Assert.Empty(folder.ChangedPaths);
+    }
+
+    [Fact]
+    public async Task Shared_sessions_come_with_the_keys_of_their_cookie()
+    {
+        const string Route = """app.UseSession(); app.MapGet("/cart", (HttpContext http) => http.Session.GetString("cart"));""";
+        using var folder = Create(
+            Database + "\nbuilder.Services.AddDistributedMemoryCache();\nbuilder.Services.AddSession();",
+            Route
+        );
+
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Contains("store the sessions in PostgreSQL", $"{fix["summary"]}");
+        Assert.Contains("store the Data Protection keys", $"{fix["summary"]}");
+        Assert.Contains("CREATE TABLE distributed_cache", $"{fix["cautions"]}");
+    }
+
+    [Fact]
+    public async Task A_hub_gets_the_existing_Redis_as_its_backplane_and_affinity()
+    {
+        using var folder = Create(Redis + "\nbuilder.Services.AddSignalR();", """app.MapHub<Chat>("/chat");""", ChatHub);
+
+        await WriteAsync(folder, "--unsafe");
+
+        Assert.Contains(
+            """AddStackExchangeRedis(builder.Configuration.GetConnectionString("Cache")!)""",
+            folder.Read(ProgramPath)
+        );
+        Assert.Contains("sessionAffinity: ClientIP", folder.Read("service.yaml"));
+        Assert.Contains("replicas: 2", folder.Read("web.yaml"));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("""if (builder.Configuration["UseCache"] == "yes") """ + Redis)]
+    public async Task A_hub_gets_no_setting_that_the_deployment_may_lack(string cache)
+    {
+        using var folder = Create(cache + "\nbuilder.Services.AddSignalR();", """app.MapHub<Chat>("/chat");""", ChatHub);
+
+        await folder.AssertBlockedAsync("would not share the SignalR messages", "SPOF7001", "--unsafe");
+    }
+
+    [Fact]
+    public async Task A_cache_in_PostgreSQL_is_a_dependency()
+    {
+        const string Cache = """builder.Services.AddDistributedPostgresCache(o => o.ConnectionString = "Host=cache-db");""";
+        const string Route =
+            """app.MapGet("/cart", (Microsoft.Extensions.Caching.Distributed.IDistributedCache cache) => cache.Get("a"));""";
+        using var folder = Create(Cache, Route, packages: "Microsoft.Extensions.Caching.Postgres");
+
+        Assert.Matches("GET /cart,[^,]*cache-db[^,]*,hard", await folder.RunAsync("routes", "--format", "csv"));
+    }
+
+    [Fact]
+    public async Task A_liveness_probe_gets_an_endpoint_that_keeps_the_local_checks()
+    {
+        using var folder = CopySample("Bookings");
+
+        await folder.WriteAsync("SPOF7009", "--unsafe");
+
+        Assert.Matches("""MapHealthChecks\("/livez", .*check => check.Name == "files" }""", folder.Read("src/Program.cs"));
+        Assert.Contains("path: /livez", folder.Read("deploy/web.yaml"));
+    }
+
+    private static string Unwrap(string output) => string.Join(' ', output.Split().Where(word => word.Length > 0));
+
+    private static string CreateWorker(string body) =>
+        $$"""
+            class Billing(IServiceScopeFactory scopes) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+            {{body}}
+                }
+            }
+            """;
+
+    /// <summary>Writes the fixes of single instances, and returns that of the program.</summary>
+    private static async Task<JsonNode> WriteAsync(FixFolder folder, params string[] options) =>
+        Assert.Single(await folder.WriteAsync(["SPOF7001", .. options]), fix => $"{fix!["finding"]!["name"]}" == "web")!;
+
+    private static FixFolder Create(string services, string startup = "", string types = "", params string[] packages)
+    {
+        string[] all = ["Npgsql.EntityFrameworkCore.PostgreSQL", "Microsoft.Extensions.Caching.StackExchangeRedis", .. packages];
+        var project = $"""
+            <Project Sdk="Microsoft.NET.Sdk.Web">
+              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <ItemGroup>
+                {string.Join("\n    ", all.Select(id => $"""<PackageReference Include="{id}" Version="*" />"""))}
+              </ItemGroup>
+            </Project>
+            """;
+        var program = $$"""
+            using Microsoft.AspNetCore.DataProtection;
+            using Microsoft.AspNetCore.SignalR;
+            using Microsoft.EntityFrameworkCore;
+            var builder = WebApplication.CreateBuilder(args);
+            {{services}}
+            var app = builder.Build();
+            {{startup}}
+            app.MapGet("/", () => 1);
+            app.Run();
+            record Row(int Id);
+            class Shop(DbContextOptions<Shop> options) : DbContext(options) { public DbSet<Row> Rows => Set<Row>(); }
+            {{types}}
+            """;
+        return new(("Web/Web.csproj", project), (ProgramPath, program), ("web.yaml", Deployment), ("service.yaml", Service));
+    }
+}
