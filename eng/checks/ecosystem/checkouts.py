@@ -61,6 +61,11 @@ class Checkout:
         """The file that is written last when the checkout is prepared."""
         return self._folder / ".ready"
 
+    def create_environment(self):
+        """Returns the environment variables with which spof runs in this checkout."""
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("SPOF_")}
+        return {**environment, "NUGET_PACKAGES": str(self.packages)}
+
     def discard_if_incomplete(self):
         """Discards a checkout that lacks files or packages, and the results of all builds for it."""
         if self._remarks.exists() and self._remarks.read_bytes():

@@ -69,6 +69,19 @@ def print_ratings(rule_ids, results, ratings):
     _print_csv("Rated as worth acting on, but not reported there as a warning", lost)
 
 
+def print_fixes(counts):
+    """Prints how many errors and warnings get an edit. `counts` maps each Checkout to its FixCount, or to None after a failure."""
+    if not counts:
+        return
+    known = [count for count in counts.values() if count]
+    findings, edited, safe = (sum(count[column] for count in known) for column in range(3))
+    print("## Edits in production repositories\n")
+    print(f"Of {findings} errors and warnings, {edited} get an edit ({_format_ratio(edited, findings)}), ", end="")
+    print(f"and {safe} a safe one ({_format_ratio(safe, findings)}).\n")
+    rows = [[checkout.label, *(count or ["no result", "?", "?"])] for checkout, count in counts.items()]
+    _print_table(["Repository", "Errors and warnings", "With an edit", "With a safe edit"], rows)
+
+
 def print_scans(base_results, results):
     """Prints the outcome and cost of each scan, with the value of the base build where that differs."""
     print("## Scans\n")

@@ -3,7 +3,6 @@ import dataclasses
 import gzip
 import hashlib
 import json
-import os
 import shutil
 import tempfile
 
@@ -94,8 +93,7 @@ class Scan:
             return result
 
     def _run_tool(self, timeout):
-        environment = {name: value for name, value in os.environ.items() if not name.startswith("SPOF_")}
-        environment["NUGET_PACKAGES"] = str(self._checkout.packages)
+        environment = self._checkout.create_environment()
         with tempfile.TemporaryFile() as stdout, gzip.open(self._document, "wb", compresslevel=1) as document:
             completion = run_process([self._build.executable, *SCAN_ARGUMENTS], self._checkout.root, timeout, environment, stdout)
             stdout.seek(0)

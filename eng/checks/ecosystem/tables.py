@@ -17,6 +17,7 @@ class Repository:
     commit: str
     is_quick: bool
     solution: str
+    is_production: bool
 
     @property
     def short_name(self):
@@ -28,9 +29,15 @@ class Repository:
 
 def read_repositories(path):
     """Returns the repositories in the order of the file. Raises CheckError with the line of an invalid row."""
-    columns = {"repository": REPOSITORY_NAME, "commit": "[0-9a-f]{40}", "quick": "(yes)?", "solution": r"(\w(?!.*\.\.).*)?"}
+    columns = {
+        "repository": REPOSITORY_NAME,
+        "commit": "[0-9a-f]{40}",
+        "quick": "(yes)?",
+        "solution": r"(\w(?!.*\.\.).*)?",
+        "production": "(yes)?",
+    }
     rows = _read_rows(path, columns, key_length=1)
-    return [Repository(name, commit, bool(quick), solution) for name, commit, quick, solution in rows]
+    return [Repository(name, commit, bool(quick), solution, bool(production)) for name, commit, quick, solution, production in rows]
 
 
 def read_ratings(path):

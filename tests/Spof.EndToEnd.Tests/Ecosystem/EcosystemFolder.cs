@@ -15,7 +15,7 @@ internal sealed class EcosystemFolder : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The ecosystem check requires Linux or macOS.");
         _folder = new TemporaryFolder()
-            .WithFile("list.csv", "repository,commit,quick,solution\n")
+            .WithFile("list.csv", "repository,commit,quick,solution,production\n")
             .WithFile("ratings.csv", "repository,rule,location,component,rating,reason\n");
     }
 
@@ -55,7 +55,7 @@ internal sealed class EcosystemFolder : IDisposable
         var commit = await ExternalPrograms.CommitAsync(_folder[clone]);
         _folder.WithFile($"{clone}/app.yaml", "");
         await ExternalPrograms.CommitAsync(_folder[clone]);
-        await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},{(isQuick ? "yes" : "")},"]);
+        await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},{(isQuick ? "yes" : "")},,yes"]);
     }
 
     /// <summary>Lists the repository <c>acme/NAME</c>, whose project references the package Acme.Client from a local feed.</summary>
@@ -83,7 +83,7 @@ internal sealed class EcosystemFolder : IDisposable
             """
         );
         var commit = await ExternalPrograms.CommitAsync(_folder[clone]);
-        await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},,App.csproj"]);
+        await File.AppendAllLinesAsync(_folder["list.csv"], [$"acme/{name},{commit},,App.csproj,"]);
     }
 
     public void AddRatings(params string[] rows) => File.AppendAllLines(_folder["ratings.csv"], rows);

@@ -14,11 +14,12 @@ public sealed class EcosystemTests : IDisposable
         await _folder.AddRepositoryAsync("shop");
         _folder.AddRatings("acme/shop,SPOF7001,app.yaml:5,web,act,one replica");
 
-        var (code, report, error) = await _folder.RunAsync(Path.Join(AppContext.BaseDirectory, "spof"), "--screens");
+        var (code, report, error) = await _folder.RunAsync(Path.Join(AppContext.BaseDirectory, "spof"), "--screens", "--fixes");
 
         Assert.True(code == 0, error + report);
         Assert.Contains("| SPOF7001 | 1 | 0 | 2 | 1 | 0 | 0 | 1 | 1.00 |", report);
         Assert.Contains("shop: 2 risks to fix", report);
+        Assert.Contains("Of 2 errors and warnings, 1 get an edit (0.50), and 0 a safe one (0.00).", report);
     }
 
     [Theory]
