@@ -1,0 +1,156 @@
+"""Runs programs with two instances before and after 'spof fix'. Each obstacle must fail before it, and pass after it."""
+import collections
+import functools
+import json
+import re
+import shutil
+import time
+
+from ..fixes_under_failure.builds import build_program
+from ..fixes_under_failure.processes import REPOSITORY, SetupError, run_command
+from . import databases
+from .pair import INSTANCES, Browser, Pair
+
+BOOKINGS, CHAT = REPOSITORY / "samples/Bookings", REPOSITORY / "eng/checks/two_instances/chat"
+RACE_ATTEMPTS, PERIODS = 4, 10
+MARIADB_EDITS = [
+    (r'Npgsql.EntityFrameworkCore.PostgreSQL" Version="[\d.]+', 'Pomelo.EntityFrameworkCore.MySql" Version="9.0.0'),
+    (r'(HealthChecks.EntityFrameworkCore" Version=")[\d.]+', r"\g<1>9.0.0"),
+    (r"UseNpgsql(\(.*?\))", r'UseMySql\1, new MariaDbServerVersion("10.11")'),
+    (r".*(Session|MemoryCache).*\n", ""),
+]
+
+Version = collections.namedtuple("Version", "build manifest code")
+
+
+def build_version(source, target):
+    [project], [manifest] = source.rglob("*.csproj"), source.rglob("web.yaml")
+    return Version(build_program(project.parent, target), manifest.read_text(), (project.parent / "Program.cs").read_text())
+
+
+def build_before_and_after(program, edits, tool, folder):
+    source = shutil.copytree(program, folder / "source", ignore=shutil.ignore_patterns("bin", "obj"))
+    for file in [*source.rglob("*.csproj"), *source.rglob("Program.cs")]:
+        file.write_text(functools.reduce(lambda text, edit: re.sub(*edit, text), edits, file.read_text()))
+    before = build_version(source, folder / "before")
+    output = run_command([tool, "fix", "web", "--unsafe", "--write"], source)
+    after = build_version(source, folder / "after")
+    if "replicas: 2" not in after.manifest:
+        raise SetupError(f"'spof fix' added no instance:\n{output}")
+    return before, after
+
+
+def count_rows(database, table):
+    return int(database.query(f'select count(*) from "{table}"'))
+
+
+def sets_up_once(version, start_database, is_existing):
+    """A race does not occur in every attempt."""
+    for _ in range(RACE_ATTEMPTS):
+        with Pair() as pair:
+            database = start_database(pair)
+            databases.start_redis(pair)
+            if is_existing:
+                pair.start(version.build, ["a"])
+                database.query('delete from "Rooms"')
+                if "DbUp" in version.code:
+                    database.query("delete from schemaversions where scriptname <> '1'")
+            if not pair.start(version.build) or count_rows(database, "Rooms") != 1:
+                return False
+    return True
+
+
+def sign_in(pair, instance):
+    browser = Browser(pair)
+    browser.send("POST", "/guests", instance)
+    return browser
+
+
+def is_signed_in(browser, instance=None):
+    return browser.send("GET", "/rooms", instance)[0] == 200
+
+
+def runs_once_per_period(database):
+    count = count_rows(database, "Bills")
+    time.sleep(PERIODS)
+    return abs(count_rows(database, "Bills") - count - PERIODS) <= 1
+
+
+def connect_to_hub(browser, instance=None):
+    """Returns the address to poll, or None if a request reached another instance."""
+    token = json.loads(browser.send("POST", "/lobby/negotiate?negotiateVersion=1", instance)[1])["connectionToken"]
+    address = f"/lobby?id={token}"
+    handshake = [("GET", None), ("POST", '{"protocol":"json","version":1}\x1e'), ("GET", None)]
+    return address if all(browser.send(method, address, instance, body)[0] == 200 for method, body in handshake) else None
+
+
+def receives_news_of_other_instance(pair):
+    browser = Browser(pair)
+    address = connect_to_hub(browser, "a")
+    time.sleep(2)  # The backplane subscribes after the handshake.
+    Browser(pair).send("POST", "/news", "b")
+    return "news" in browser.send("GET", address, "a", timeout=5)[1]
+
+
+def observe(version, old, start_database):
+    """Returns two sets of results by name: the obstacles, and what already works with the old version."""
+    obstacles = {
+        "setup of an empty database": sets_up_once(version, start_database, is_existing=False),
+        "setup of an existing database": sets_up_once(version, start_database, is_existing=True),
+    }
+    with Pair(has_affinity="affinity: cookie" in version.manifest) as pair:
+        database, redis = start_database(pair), databases.start_redis(pair)
+        pair.settings["BillingPeriod"] = "00:00:01"
+        pair.start(old.build, ["a"])
+        earlier = sign_in(pair, "a")
+        if not pair.start(version.build):
+            raise SetupError("".join(process.read_log()[-2000:] for process in pair.instances.values()))
+        kept = {"cookie from before the fix": is_signed_in(earlier, "a")}
+        obstacles["sign-in"] = is_signed_in(sign_in(pair, "a"), "b") and is_signed_in(sign_in(pair, "b"), "a")
+        guest = sign_in(pair, "a")
+        if "AddSession" in version.code:
+            guest.send("PUT", "/choice?room=Garden", "a")
+            obstacles["session"] = guest.send("GET", "/choice", "b")[1] == "Garden"
+        if "MapHub" in version.code:
+            obstacles["hub connection"] = connect_to_hub(Browser(pair)) is not None
+            obstacles["hub message"] = receives_news_of_other_instance(pair)
+        if "Billing" in version.code:
+            obstacles["timer"] = runs_once_per_period(database)
+            kept["timer on either instance alone"] = all(runs_without(pair, name, database, version) for name in INSTANCES)
+        pair.kill("a")
+        obstacles["sign-in after an instance is killed"] = is_signed_in(guest)
+        redis.kill()
+        kept["sign-in on a new instance without Redis"] = pair.start(version.build, ["a"]) and is_signed_in(sign_in(pair, "a"), "a")
+        if probe := re.search(r"httpGet: \{ path: ([^,]+)", version.manifest):
+            (pair.folder / "a/appsettings.json").unlink()
+            kept["local health check"] = guest.send("GET", probe[1], "a")[0] == 503
+            database.process.kill()
+            obstacles["liveness without the database"] = guest.send("GET", probe[1], "b")[0] == 200
+    return obstacles, kept
+
+
+def runs_without(pair, name, database, version):
+    """An instance that is killed during a run keeps its lease for a minute."""
+    pair.kill(name)
+    count, deadline = count_rows(database, "Bills"), time.monotonic() + 70
+    while count_rows(database, "Bills") == count and time.monotonic() < deadline:
+        time.sleep(0.5)
+    return runs_once_per_period(database) and pair.start(version.build, [name])
+
+
+def check_steps(program, edits, start_database, tool, folder):
+    """Yields whether each check passed, and what happened."""
+    before, after = build_before_and_after(program, edits, tool, folder)
+    results = [observe(version, before, start_database) for version in (before, after)]
+    words = {True: "works", False: "fails"}
+    for should_work_before, old, new in zip((False, True), *results):
+        for name in old:
+            yield (old[name], new.get(name)) == (should_work_before, True), f"{name}: {words[old[name]]} before, {words.get(new.get(name))} after"
+
+
+SCENARIOS = {
+    "bookings-postgres": functools.partial(check_steps, BOOKINGS, [], databases.start_postgres),
+    "bookings-pgbouncer": functools.partial(check_steps, BOOKINGS, [], databases.start_pooled_postgres),
+    "bookings-mariadb": functools.partial(check_steps, BOOKINGS, MARIADB_EDITS, databases.start_mariadb),
+    "chat-redis": functools.partial(check_steps, CHAT, [], databases.start_postgres),
+}
