@@ -658,6 +658,7 @@ internal sealed class CodeAnalysisRun
             WebServer = project.EntryPointAnalysis.WebServer,
             UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
             AffinityEndpoint = project.Facts.AffinityEndpoint,
+            ProcessLocalUses = project.Facts.ProcessLocalUses,
             OwnEndpoint = project.Facts.OwnEndpoint,
             Configuration = project.Configuration.Files,
             VariablePrefixes = project.VariablePrefixes,

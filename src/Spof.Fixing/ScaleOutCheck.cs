@@ -27,7 +27,8 @@ internal sealed record ScaleOutObstacle(Refusal Refusal, ScaleOutBlocker? Blocke
 internal sealed class ScaleOutCheck(SystemModel system)
 {
     private const string CheckedText =
-        "No further state, keys, sessions, hubs, timers or startup migrations were found in the scanned code.";
+        "No further state, keys, sessions, hubs, timers or startup migrations were found in the scanned code. "
+        + "Each instance has its own memory caches and rate limits.";
 
     private readonly CriticalStateFinder _state = new(system.Projects);
 
@@ -38,12 +39,8 @@ internal sealed class ScaleOutCheck(SystemModel system)
         var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker)).ToList();
         var premises = new CodePremises(system);
         var stateFindings =
-            from finding in system.CodeFindings
-            where
-                CodePremises.IsAboutState(finding)
-                && !WorksOnEachInstance(finding)
-                && projects.Any(project => project.Id == finding.ProjectId)
-            where finding is { Stated: null, Properties.IsInUnusedClass: false }
+            from finding in FindStateFindings(projects)
+            where !WorksOnEachInstance(finding) && !UsesSharedFiles(finding)
             select new ScaleOutObstacle(
                 new(finding.Message, finding.Evidence.FirstOrDefault()?.At),
                 premises.CreateBlocker(finding)
@@ -99,6 +96,21 @@ internal sealed class ScaleOutCheck(SystemModel system)
         };
     }
 
+    private IEnumerable<CodeFinding> FindStateFindings(CodeProject[] projects)
+    {
+        var witnesses = new CodeWitnesses(system);
+        return from finding in system.CodeFindings
+            where CodePremises.IsAboutState(finding) && projects.Any(project => project.Id == finding.ProjectId)
+            where
+                finding is { Stated: null, Properties.IsInUnusedClass: false }
+                && witnesses.Find(finding) is not { IsRefuted: true }
+            select finding;
+    }
+
+    /// <summary>Instances can share files and keys on a volume, but not a database file.</summary>
+    private static bool UsesSharedFiles(CodeFinding finding) =>
+        finding is { IsOnSharedVolume: true, RuleId: RuleIds.LocalFileStorage or RuleIds.LocalDataProtectionKeys };
+
     private IEnumerable<string> DescribeUnchecked(Component component, ImmutableArray<ProposedEdit> earlierSteps)
     {
         if (component is { Projects.IsEmpty: true, Kind: ComponentKind.Workload })
@@ -115,10 +127,20 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 yield return reason;
             }
 
+            if (DescribeProcessLocalUses(program, projects) is [_, ..] uses)
+            {
+                yield return $"Check that it does not rely on being the only process. It has {Phrases.FormatAll(uses)}.";
+            }
+
             if (CodePremises.FindOwnMissingPackages(program.AssemblyName, projects) is [_, ..] missing)
             {
                 yield return $"The code of {Phrases.FormatList(missing, maxShown: 2)} was not read. Restore the packages to check it.";
             }
+        }
+
+        if (FindStateFindings(projects).FirstOrDefault(UsesSharedFiles) is { } files)
+        {
+            yield return $"Check that the files of {files.Evidence[0].At} are on the shared volume.";
         }
 
         // Affinity is the only earlier step in a manifest.
@@ -163,6 +185,15 @@ internal sealed class ScaleOutCheck(SystemModel system)
             yield return $"Each instance may write to the database at startup ({write.At}). Check that two can do so at the same time.";
         }
     }
+
+    private static string[] DescribeProcessLocalUses(CodeProject program, CodeProject[] projects) =>
+        [
+            .. projects
+                .SelectMany(project => project.ProcessLocalUses)
+                .Where(use => program.ReachedCode.FindRange(use.At) is not { IsDead: true })
+                .DistinctBy(use => use.Description)
+                .Select(use => $"{use.Description} ({use.At})"),
+        ];
 
     private static bool MayWrite(ProgramEntryDependency call) => call.Access.HasFlag(AccessModes.Write);
 

@@ -12,13 +12,15 @@ from . import databases
 from .pair import INSTANCES, Browser, Pair
 
 BOOKINGS, CHAT = REPOSITORY / "samples/Bookings", REPOSITORY / "eng/checks/two_instances/chat"
-RACE_ATTEMPTS, PERIODS = 4, 10
+RACE_ATTEMPTS, PERIODS, SIGN_IN_SECONDS = 4, 10, 20
 MARIADB_EDITS = [
     (r'Npgsql.EntityFrameworkCore.PostgreSQL" Version="[\d.]+', 'Pomelo.EntityFrameworkCore.MySql" Version="9.0.0'),
     (r'(HealthChecks.EntityFrameworkCore" Version=")[\d.]+', r"\g<1>9.0.0"),
     (r"UseNpgsql(\(.*?\))", r'UseMySql\1, new MariaDbServerVersion("10.11")'),
     (r".*(Session|MemoryCache).*\n", ""),
 ]
+RETRY_EDITS = [(r"UseNpgsql\((.*?\))", r"UseNpgsql(\1, npgsql => npgsql.EnableRetryOnFailure()"), (r"(?s)using \(var scope.*?\n}\n", "")]
+STARTUP_RUN_EDITS = [(r"(?s)(while \(await timer.*?\)\))(.*\n        })", r"do\2 \1;")]
 
 Version = collections.namedtuple("Version", "build manifest code")
 
@@ -30,7 +32,7 @@ def build_version(source, target):
 
 def build_before_and_after(program, edits, tool, folder):
     source = shutil.copytree(program, folder / "source", ignore=shutil.ignore_patterns("bin", "obj"))
-    for file in [*source.rglob("*.csproj"), *source.rglob("Program.cs")]:
+    for file in [*source.rglob("*.csproj"), *source.rglob("*.cs")]:
         file.write_text(functools.reduce(lambda text, edit: re.sub(*edit, text), edits, file.read_text()))
     before = build_version(source, folder / "before")
     output = run_command([tool, "fix", "web", "--unsafe", "--write"], source)
@@ -148,9 +150,39 @@ def check_steps(program, edits, start_database, tool, folder):
             yield (old[name], new.get(name)) == (should_work_before, True), f"{name}: {words[old[name]]} before, {words.get(new.get(name))} after"
 
 
+def check_start_without_database(tool, folder):
+    """The retries of the context must not delay the fallback to local keys."""
+    versions = build_before_and_after(BOOKINGS, RETRY_EDITS, tool, folder)
+    for name, version in zip(("before", "after"), versions):
+        with Pair() as pair:
+            databases.start_postgres(pair).process.kill()
+            start = time.monotonic()
+            is_working = pair.start(version.build, ["a"]) and Browser(pair).send("POST", "/guests", "a")[0] == 200
+            seconds = time.monotonic() - start
+            yield is_working and seconds < SIGN_IN_SECONDS, f"start and sign-in {name} the fix: {seconds:.0f} s"
+
+
+def check_run_at_startup(tool, folder):
+    """An hourly job that also runs at startup must run once if both instances start, and again after a later restart."""
+    for version, expected in zip(build_before_and_after(BOOKINGS, STARTUP_RUN_EDITS, tool, folder), ([2, 3], [1, 2])):
+        with Pair() as pair:
+            database = databases.start_postgres(pair)
+            pair.start(version.build, ["a"])
+            counts = []
+            for name in ("b", "a"):
+                pair.start(version.build, [name])
+                time.sleep(PERIODS)
+                counts.append(count_rows(database, "Bills"))
+                if "DataProtection" in version.code:
+                    database.query("update job_leases set started = started - 30 * 60 * 1000")
+            yield counts == expected, f"bills after two starts, and after a restart half an hour later: {counts}"
+
+
 SCENARIOS = {
     "bookings-postgres": functools.partial(check_steps, BOOKINGS, [], databases.start_postgres),
     "bookings-pgbouncer": functools.partial(check_steps, BOOKINGS, [], databases.start_pooled_postgres),
     "bookings-mariadb": functools.partial(check_steps, BOOKINGS, MARIADB_EDITS, databases.start_mariadb),
+    "bookings-outage": check_start_without_database,
+    "bookings-restart": check_run_at_startup,
     "chat-redis": functools.partial(check_steps, CHAT, [], databases.start_postgres),
 }

@@ -24,7 +24,7 @@ internal static class FindingKeys
     public const string IsInUnusedClass = "isInUnusedClass";
     public const string HasNoKnownKeyUse = "hasNoKnownKeyUse";
     public const string IsInstanceId = "isInstanceId";
-    public const string IsRareWithReplicas = "isRareWithReplicas";
+    public const string IsMinorWithReplicas = "isMinorWithReplicas";
     public const string UsesDefaultKeys = "defaultKeys";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";

@@ -235,8 +235,16 @@ internal static class DeploymentFindingRefiner
     private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
         finding.Properties.UsesDefaultKeys && program.Workload.Cloud is { SharesDataProtectionKeys: true };
 
-    private static CodeFinding? AddMitigation(CodeFinding? finding, string? path, ProgramDeployment program) =>
-        finding is null ? null : finding with { Mitigation = FindMitigation(finding, path, program) };
+    private static CodeFinding? AddMitigation(CodeFinding? finding, string? path, ProgramDeployment program)
+    {
+        if (finding is null)
+        {
+            return null;
+        }
+
+        var mitigation = FindMitigation(finding, path, program);
+        return finding with { Mitigation = mitigation, IsOnSharedVolume = path is not null && mitigation is not null };
+    }
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
     private static string? FindMitigation(CodeFinding finding, string? path, ProgramDeployment program)

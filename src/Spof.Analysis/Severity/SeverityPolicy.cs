@@ -36,7 +36,7 @@ internal static class SeverityPolicy
             return reported.Limit(FindingLevel.Note, witness.Reason);
         }
 
-        if (finding is { IsReplicated: true, Properties.IsRareWithReplicas: false })
+        if (finding is { IsReplicated: true, Properties.IsMinorWithReplicas: false })
         {
             return new(FindingLevel.Warning, ["several instances already run"]);
         }

@@ -38,6 +38,7 @@ internal static class FactExtractor
 
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),
             FirstAffinityEndpoint = AffinityEndpoints.FindFirst(context, cancellationToken),
+            ProcessLocalUses = new ProcessLocalUses(context, trees, cancellationToken).Find(),
             FirstGatewayEndpoint = GatewayEndpoints.FindFirstEndpoint(context, trees, cancellationToken),
             FilesWithDeadlines = CustomDeadlines.FindFiles(trees, cancellationToken),
             HasGrpcDeadlines = clients.Facts.Any(c => c.IsGrpc) && CustomDeadlines.MayExistForGrpcIn(trees, cancellationToken),

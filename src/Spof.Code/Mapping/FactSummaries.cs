@@ -15,6 +15,13 @@ internal static class FactSummaries
             Connections = [.. facts.Connections.Select(Summarize)],
             RequestedClientNames = ListIfConstant(facts.RequestedClientNames),
             AffinityEndpoint = ToEvidence(facts.FirstAffinityEndpoint),
+            ProcessLocalUses =
+            [
+                .. from use in facts.ProcessLocalUses
+                let evidence = ToEvidence(use.Location)
+                where evidence is not null
+                select new ProcessLocalUse(use.Description, evidence.At),
+            ],
             OwnEndpoint = ToEvidence(facts.FirstGatewayEndpoint),
             CandidateCallCount = facts.CandidateCallCount,
             BoundCallCount = facts.BoundCallCount,

@@ -238,6 +238,12 @@ internal static class ComponentFactory
         {
             if (container.Image is { } image && container.Build is null && ClassifyContainer(image, container) is { } byImage)
             {
+                // A job runs the client of a store, as for a backup.
+                if (workload.Role != WorkloadRole.Service && byImage.Kind.IsStore())
+                {
+                    return (ComponentKind.Scheduler, null);
+                }
+
                 if (byImage.Kind != ComponentKind.Workload || workload.Containers.Length == 1)
                 {
                     return byImage;

@@ -41,8 +41,8 @@ public static class FindingProperties
         /// <summary>True if <c>LostContent</c> is an ID that must differ between instances.</summary>
         public bool IsInstanceId => properties.ContainsKey(FindingKeys.IsInstanceId);
 
-        /// <summary>True if replicas go wrong only when they start together, so that several of them do not raise the severity.</summary>
-        public bool IsRareWithReplicas => properties.ContainsKey(FindingKeys.IsRareWithReplicas);
+        /// <summary>True if the harm of several instances is rare or small, so that they do not raise the severity.</summary>
+        public bool IsMinorWithReplicas => properties.ContainsKey(FindingKeys.IsMinorWithReplicas);
 
         /// <summary>True if the client calls a third party.</summary>
         public bool CallsThirdParty => properties.ContainsKey(FindingKeys.CallsThirdParty);

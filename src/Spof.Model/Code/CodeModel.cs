@@ -132,6 +132,10 @@ public sealed record CodeProject
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Evidence? AffinityEndpoint { get; init; }
 
+    /// <summary>Examples of the code that may rely on being the only process; empty in a result read from a file.</summary>
+    [JsonIgnore]
+    public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; init; } = [];
+
     /// <summary>The configuration files (<c>appsettings*.json</c>, <c>{App}.settings*.json</c>), base file first.</summary>
     public ImmutableArray<ConfigurationFile> Configuration { get; init; } = [];
 
@@ -500,6 +504,11 @@ public enum UsagePhases
     Background = 4,
 }
 
+/// <summary>Represents code that may rely on being the only process, although no rule reports it.</summary>
+/// <param name="Description">A noun phrase with its article, such as "a timer".</param>
+/// <param name="At">The start of the code.</param>
+public sealed record ProcessLocalUse(string Description, SourcePosition At);
+
 /// <summary>Represents state that exists only in the memory of one process.</summary>
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
@@ -572,6 +581,10 @@ public sealed record CodeFinding(
     /// <summary>The reason why the deployment removes the risk, as a clause; null if it does not.</summary>
     [JsonIgnore]
     public string? Mitigation { get; init; }
+
+    /// <summary>True if the deployment may keep the files of the finding on a volume that its instances share.</summary>
+    [JsonIgnore]
+    public bool IsOnSharedVolume { get; init; }
 
     /// <summary>The risk acceptance that is declared in code; null if there is none.</summary>
     public DeclaredAcceptance? Stated { get; init; }

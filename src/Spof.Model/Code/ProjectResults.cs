@@ -15,6 +15,9 @@ public sealed record ProjectFactSummary
     /// <inheritdoc cref="CodeProject.AffinityEndpoint"/>
     public Evidence? AffinityEndpoint { get; init; }
 
+    /// <inheritdoc cref="CodeProject.ProcessLocalUses"/>
+    public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; init; } = [];
+
     /// <inheritdoc cref="CodeProject.OwnEndpoint"/>
     public Evidence? OwnEndpoint { get; init; }
 

@@ -14,14 +14,13 @@ internal static class FixPreview
     /// <param name="fix">The fix.</param>
     /// <param name="pathPrefix">The folder to put before each path, with a trailing slash; empty for none.</param>
     public static IEnumerable<string> FormatLines(FindingFix fix, string pathPrefix = "") =>
-        fix.Changes.OrderBy(change => change.IsNewFile).SelectMany(change => FormatChange(change, pathPrefix));
+        fix.Changes.OrderBy(change => change.IsNewFile).SelectMany(change => FormatChange(change, pathPrefix, fix.Status));
 
-    private static IEnumerable<string> FormatChange(FileChange change, string pathPrefix)
+    private static IEnumerable<string> FormatChange(FileChange change, string pathPrefix, FixStatus status)
     {
+        var hint = status == FixStatus.Fixable ? "; 'spof fix --format diff' shows it" : "";
         var lines = TextHunk.FromChange(change).SelectMany(hunk => FormatHunk(hunk, pathPrefix)).ToList();
-        return change.IsNewFile
-            ? [lines[0], $"+ (new file of {lines.Count - 1} lines; 'spof fix --format diff' shows it)"]
-            : lines;
+        return change.IsNewFile ? [lines[0], $"+ (new file of {lines.Count - 1} lines{hint})"] : lines;
     }
 
     private static IEnumerable<string> FormatHunk(TextHunk hunk, string pathPrefix)

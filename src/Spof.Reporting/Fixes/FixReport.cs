@@ -177,6 +177,11 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
 
         if (hasDetails)
         {
+            if (HasSeparateSteps(fix))
+            {
+                output.WriteLine($"{Indent}These steps are not written while the fix is blocked:");
+            }
+
             WriteSteps(output, screen, fix);
             foreach (var line in FindExample(fix)?.Split('\n') ?? [])
             {

@@ -15,6 +15,10 @@ internal static class CodeSnippets
     public static string FindUnusedName(string name, SemanticModel model, int position) =>
         NumberNames(name).First(candidate => model.LookupSymbols(position, name: candidate).IsEmpty);
 
+    /// <summary>Returns a name for a local variable whose scope may contain other declarations of the code.</summary>
+    public static string FindUnusedLocalName(string name, SyntaxNode code) =>
+        NumberNames(name).First(candidate => code.DescendantTokens().All(token => token.ValueText != candidate));
+
     /// <summary>Returns the name, and then the name with the numbers from 2 on.</summary>
     public static IEnumerable<string> NumberNames(string name) =>
         Enumerable.Range(2, int.MaxValue - 2).Select(number => name + number).Prepend(name);

@@ -47,12 +47,25 @@ internal static class ConfigurationAccessGenerator
     private static IEnumerable<ISymbol> ListVariables(SyntaxNode node, SemanticModel model)
     {
         var member = GetEnclosingMember(model.GetEnclosingSymbol(node.SpanStart));
+        var staticFunction = node.Ancestors().FirstOrDefault(IsStaticFunction);
         return model
             .LookupSymbols(node.SpanStart)
             .Where(s => IsReadableAt(s, node) && IsUsableFromMember(s, member))
+            .Where(s => staticFunction is null || IsDeclaredIn(s, staticFunction))
             .OrderBy(GetScopeDistance)
             .ThenBy(s => s.Name, StringComparer.Ordinal);
     }
+
+    private static bool IsStaticFunction(SyntaxNode node) =>
+        node switch
+        {
+            AnonymousFunctionExpressionSyntax lambda => lambda.Modifiers.Any(SyntaxKind.StaticKeyword),
+            LocalFunctionStatementSyntax local => local.Modifiers.Any(SyntaxKind.StaticKeyword),
+            _ => false,
+        };
+
+    private static bool IsDeclaredIn(ISymbol symbol, SyntaxNode function) =>
+        symbol.Locations.Any(place => place.SourceTree == function.SyntaxTree && function.Span.Contains(place.SourceSpan));
 
     private static bool HasConfigurationProperty(ITypeSymbol? type) =>
         type?.Name
@@ -84,7 +97,7 @@ internal static class ConfigurationAccessGenerator
         configuration + "[" + SymbolDisplay.FormatLiteral(key, quote: true) + "]";
 
     /// <summary>
-    /// Returns false if C# requires a constant at the node, or instance members and captures are unavailable there.
+    /// Returns false if C# requires a constant at the node, or instance members are unavailable there.
     /// </summary>
     private static bool CanReadVariables(SyntaxNode node)
     {
@@ -101,8 +114,6 @@ internal static class ConfigurationAccessGenerator
                 or PatternSyntax:
                 case EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax }:
                 case LocalDeclarationStatementSyntax { IsConst: true }:
-                case AnonymousFunctionExpressionSyntax function when function.Modifiers.Any(SyntaxKind.StaticKeyword):
-                case LocalFunctionStatementSyntax local when local.Modifiers.Any(SyntaxKind.StaticKeyword):
                     return false;
                 case MemberDeclarationSyntax:
                     return true;

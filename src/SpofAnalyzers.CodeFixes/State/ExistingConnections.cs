@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis.Operations;
-using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Search;
 

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis.Operations;
 using Spof.Shared;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
 
@@ -27,6 +28,11 @@ public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLe
             );
         }
 
+        if (FindReasonAgainstLease(type, tick, context) is { } reason)
+        {
+            return CodeEdit.Refuse(reason);
+        }
+
         if (
             ConfigurationAccessGenerator.FindVariable(tick.Work, context.Model, service =>
                 service?.Name is "IServiceScopeFactory" or "IServiceProvider"
@@ -40,7 +46,7 @@ public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLe
         }
 
         var helpers = new HelperWriter(context);
-        var lease = context.FindUnusedName("lease", tick.Work);
+        var lease = CodeSnippets.FindUnusedLocalName("lease", type);
         var job = SymbolDisplay.FormatLiteral(
             $"{context.Model.Compilation.AssemblyName}.{type.Identifier.ValueText}",
             quote: true
@@ -68,8 +74,59 @@ public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLe
         {
             UnsafeReason =
                 $"The job must not work on the memory or files of its own instance. {SharedDatabase.DescribeSchemaChange(Definition)}",
-            Caution = "A restart no longer causes an extra run, and a tick is skipped while the database is unavailable.",
+            Caution =
+                "A tick is skipped while the database is unavailable. A job that runs at startup still does, unless it ran in the last 10 minutes.",
         };
+    }
+
+    private static string? FindReasonAgainstLease(ClassDeclarationSyntax type, Tick tick, FixContext context)
+    {
+        var creations = CallSearch
+            .FindMentions(type.Identifier.ValueText, context.Application, context.CancellationToken)
+            .Where(IsCreation)
+            .ToList();
+        if (type.Arity > 0 || creations.Count > 1 || creations.Exists(creation => creation.Ancestors().Any(IsLoop)))
+        {
+            return "The program may run several objects of this class. Claim each period in the database under a name for each.";
+        }
+
+        return FindRememberedVariable(type, tick, context) is { } variable
+            ? $"It remembers '{variable.Name}' between runs, which another instance would not know. Store that in the database first."
+            : null;
+
+        static bool IsLoop(SyntaxNode node) => node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax;
+
+        static bool IsCreation(SyntaxNode name) =>
+            name.Parent is ObjectCreationExpressionSyntax
+            || name.Parent?.Parent is GenericNameSyntax { Identifier.ValueText: "CreateInstance" };
+    }
+
+    /// <summary>Returns a field of the job, or a variable outside its loop, that a run assigns and reads.</summary>
+    private static ISymbol? FindRememberedVariable(ClassDeclarationSyntax type, Tick tick, FixContext context)
+    {
+        var run = context.GetOperation(tick.Work.Parent!)!;
+        var operations = Callees
+            .Get(context.Application)
+            .Search([run], Callees.GetCalls, context.CancellationToken)
+            .GetNodes()
+            .Where(body => type.Contains(body.Syntax))
+            .SelectMany(body => body.Descendants());
+        var uses = operations.Where(use => GetVariable(use) is not null).ToLookup(GetVariable, SymbolEqualityComparer.Default);
+        return uses.FirstOrDefault(use => use.Any(IsAssigned) && !use.All(IsAssigned))?.Key;
+
+        static bool IsAssigned(IOperation use) => use.Parent is ISimpleAssignmentOperation assignment && assignment.Target == use;
+
+        ISymbol? GetVariable(IOperation use) =>
+            use switch
+            {
+                IMemberReferenceOperation { Member: var member and (IFieldSymbol or IPropertySymbol) }
+                    when member.DeclaringSyntaxReferences.Any(field =>
+                        field.SyntaxTree == type.SyntaxTree && type.Span.Contains(field.Span)
+                    ) => member,
+                ILocalReferenceOperation { Local: var local }
+                    when run.Syntax.Contains(use.Syntax) && !run.Syntax.Span.Contains(local.Locations[0].SourceSpan) => local,
+                _ => null,
+            };
     }
 
     private static HelperClass CreateLease(SharedDatabase database) =>
@@ -77,7 +134,14 @@ public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLe
         {
             Name = "JobLease",
             Template = "JobLease",
-            Usings = ["System", "System.Threading", SharedDatabase.ServicesNamespace, "Microsoft.Extensions.Logging"],
+            Usings =
+            [
+                "System",
+                "System.Diagnostics",
+                "System.Threading",
+                SharedDatabase.ServicesNamespace,
+                "Microsoft.Extensions.Logging",
+            ],
             Values = [("Definition", Definition)],
             Dependency = database.Table,
         };

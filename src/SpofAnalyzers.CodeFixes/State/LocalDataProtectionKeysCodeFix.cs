@@ -10,7 +10,8 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
     private const string Definition =
         "CREATE TABLE shared_keys (application varchar(150), id int, content text NOT NULL, PRIMARY KEY (application, id))";
     private const string Caution =
-        "Whoever can read the stored keys can forge cookies. Older cookies and links stay valid only on the machine that has the old keys.";
+        "Whoever can read the stored keys can forge cookies. Older cookies and links stay valid only on the machine that has the old keys. "
+        + "An instance that starts during an outage of the store waits for its connection attempts, and then uses local keys.";
 
     /// <summary>The members with which a program protects data that it may store, or manages the keys itself.</summary>
     private static readonly string[] DurableUses =

@@ -17,6 +17,18 @@ internal sealed class MigrationRegion(IOperation site, FixContext context)
         "HasMigrationsToApplyUp",
     ];
 
+    private static readonly string[] OtherWritePatterns =
+    [
+        "SaveChanges*",
+        "ExecuteSql*",
+        "ExecuteUpdate*",
+        "ExecuteDelete*",
+        "ExecuteNonQuery*",
+        "Execute",
+        "ExecuteAsync",
+        "Insert*",
+    ];
+
     /// <summary>Returns the first statement; null for seeding whose check is not in the same method.</summary>
     /// <param name="earliest">The position from which the variables of the lock can be used.</param>
     public IOperation? FindFirst(int earliest)
@@ -54,6 +66,55 @@ internal sealed class MigrationRegion(IOperation site, FixContext context)
             .LastOrDefault(statement => Reaches(statement, Writes));
         return last?.Syntax.Span.End >= site.Syntax.Span.End ? last : null;
     }
+
+    /// <summary>Returns why a lock from the first to the last statement may not be enough, in sentences; null if it is.</summary>
+    public string? FindUncoveredWork(IOperation first, IOperation last)
+    {
+        IEnumerable<IOperation> statements = first.Parent is IBlockOperation block
+            ? block.Operations.Where(statement =>
+                statement.Syntax.SpanStart >= first.Syntax.SpanStart && statement.Syntax.SpanStart <= last.Syntax.SpanStart
+            )
+            : [first];
+        var locked = statements.ToList();
+        if (
+            locked.Exists(statement => Reaches(statement, DatabaseMigrations.IsSeeding))
+            && !locked.Exists(statement => Reaches(statement, ChecksForRows))
+        )
+        {
+            return "No query under the lock decides whether the seeding is still needed, so both instances may seed.";
+        }
+
+        return FindOtherStartupWrite() is { } write
+            ? $"The write at {FixContext.FormatLocation(write.Syntax)} also runs at each start. Check that it is harmless while another instance starts or runs."
+            : null;
+    }
+
+    private static bool ChecksForRows(IOperation operation) =>
+        StoreReads.IsRead(operation)
+        || (
+            operation is IInvocationOperation { TargetMethod.Name: "EnsureCreated" or "EnsureCreatedAsync" } creation
+            && (creation.Parent as IAwaitOperation ?? operation).Parent is not IExpressionStatementOperation
+        );
+
+    /// <summary>Returns a write at startup that is not recognized as seeding, such as a script from a file or an update.</summary>
+    private IOperation? FindOtherStartupWrite() =>
+        (
+            from tree in context.Application.Trees
+            from call in SyntaxNameIndex.Get(tree, context.CancellationToken).FindMatchingCalls(OtherWritePatterns)
+            let operation = context.GetOperation(call)
+            where operation is IInvalidOperation || (operation is IInvocationOperation bound && IsLibraryWrite(bound))
+            where !DatabaseMigrations.IsSeeding(operation)
+            where CodePhase.GetPhase(operation, context.Application, context.CancellationToken) == UsePhase.Startup
+            where !Callers.Get(context.Application).IsReachedOnlyInDevelopment(operation, context.CancellationToken)
+            select operation
+        ).FirstOrDefault();
+
+    private static bool IsLibraryWrite(IInvocationOperation call) =>
+        call.TargetMethod is { DeclaringSyntaxReferences.IsEmpty: true, ContainingType: var type }
+        && (
+            StoreWrites.IsPersistenceCall(call)
+            || (type.IsInNamespace(SharedDatabase.EntityFramework) && !type.Name.Contains("ExecutionStrategy"))
+        );
 
     /// <summary>Returns the part of a statement that always runs; null for a block or a handler.</summary>
     private static IOperation? GetFirstExpression(IOperation statement) =>

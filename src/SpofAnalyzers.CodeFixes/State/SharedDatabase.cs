@@ -1,5 +1,4 @@
 using Microsoft.CodeAnalysis.Operations;
-using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Search;
 
@@ -10,7 +9,8 @@ namespace SpofAnalyzers.CodeFixes;
 /// <param name="IsContext">True for an EF Core context.</param>
 internal sealed record SharedDatabase(ITypeSymbol Service, bool IsContext)
 {
-    public const string ContextType = "Microsoft.EntityFrameworkCore.DbContext";
+    public const string EntityFramework = "Microsoft.EntityFrameworkCore";
+    public const string ContextType = $"{EntityFramework}.DbContext";
     public const string ServicesNamespace = "Microsoft.Extensions.DependencyInjection";
 
     /// <summary>The class that runs statements in this database.</summary>
@@ -18,7 +18,7 @@ internal sealed record SharedDatabase(ITypeSymbol Service, bool IsContext)
     {
         get
         {
-            string[] provider = IsContext ? ["Microsoft.EntityFrameworkCore"] : [];
+            string[] provider = IsContext ? [$"{EntityFramework}.Infrastructure", $"{EntityFramework}.Storage"] : [];
             return new("SharedTable", "SharedTable")
             {
                 Usings = ["System", "System.Data.Common", "System.Transactions", .. provider, ServicesNamespace],

@@ -9,7 +9,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(UnlockedMigrationCodeFix))]
 public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMigration)
 {
-    private const string EntityFramework = "Microsoft.EntityFrameworkCore";
+    private const string EntityFramework = SharedDatabase.EntityFramework;
 
     /// <summary>The methods with which DbUp and FluentMigrator select a server.</summary>
     private static readonly (string DbUp, string FluentMigrator, Server Server)[] Providers =
@@ -48,9 +48,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         }
 
         var helpers = new HelperWriter(context);
-        var name = CodeSnippets
-            .NumberNames("migrationLock")
-            .First(candidate => site.GetRootOperation().Syntax.DescendantTokens().All(token => token.ValueText != candidate));
+        var name = CodeSnippets.FindUnusedLocalName("migrationLock", site.GetRootOperation().Syntax);
         var statement = $"using var {name} = {helpers.Use(CreateHelper(target, context), call)}.Acquire({target.Argument});";
         var changes = TextEdits.InsertStatementBefore(first.Syntax, statement, context.Model).ToList();
         if (
@@ -64,7 +62,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
 
         return new("Migrate and seed under a database lock", helpers.AddDeclarations(changes))
         {
-            UnsafeReason = FindHazard(target, driver, context),
+            UnsafeReason = FindHazard(target, driver, context) ?? region.FindUncoveredWork(first, last),
             Caution = "The lock uses one more connection. An instance waits at startup while another one migrates.",
         };
     }
@@ -111,12 +109,18 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         var receiver = (site as IInvocationOperation)?.GetReceiver()?.UnwrapConversions();
         if (receiver?.Type?.Name is "UserManager" or "RoleManager")
         {
+            var manager = receiver;
             receiver = site.GetEnclosingFunction()
                 .Descendants()
                 .FirstOrDefault(value =>
                     value is ILocalReferenceOperation or IParameterReferenceOperation or IFieldReferenceOperation
                     && IsContext(value)
+                    && !context.Model.LookupSymbols(site.Syntax.SpanStart, name: $"{value.Syntax}").IsEmpty
                 );
+            if (receiver is null)
+            {
+                return ResolveContextBeside(manager, context);
+            }
         }
 
         if (receiver is null || !IsRepeatable(receiver) || !(IsContext(receiver) || receiver.Type?.Name == "DatabaseFacade"))
@@ -133,6 +137,29 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         return new(database, DatabaseDriver.FindUsed(context), FindEndOfDeclarations(receiver));
 
         bool IsContext(IOperation value) => context.Application.IsOrInherits(value.Type, SharedDatabase.ContextType);
+    }
+
+    /// <summary>Returns the context of the user accounts from the service provider that a manager of Identity comes from.</summary>
+    private static LockTarget? ResolveContextBeside(IOperation manager, FixContext context)
+    {
+        if (
+            manager is not ILocalReferenceOperation local
+            || LocalWrites.GetSingleValue(local)?.UnwrapConversions()
+                is not IInvocationOperation { TargetMethod.Name: "GetRequiredService" } call
+            || call.GetReceiver() is not { } provider
+            || !IsRepeatable(provider)
+            || SharedDatabase.Find(context) is not { IsContext: true } database
+        )
+        {
+            return null;
+        }
+
+        var type = database.Service.ToMinimalDisplayString(context.Model, local.Syntax.SpanStart);
+        return new(
+            $"{provider.Syntax}.GetRequiredService<{type}>().Database",
+            DatabaseDriver.FindUsed(context),
+            FindEndOfDeclarations(provider)
+        );
     }
 
     /// <summary>Returns the connection string of DbUp or FluentMigrator.</summary>

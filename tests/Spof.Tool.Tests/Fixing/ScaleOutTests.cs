@@ -54,6 +54,21 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
+    public async Task The_seeding_of_roles_is_locked_in_the_database_of_the_accounts()
+    {
+        const string Setup = """
+            var services = app.Services.CreateScope().ServiceProvider;
+            var roles = services.GetRequiredService<Microsoft.AspNetCore.Identity.RoleManager<Row>>();
+            if (!await roles.RoleExistsAsync("Admin")) await roles.CreateAsync(new(1));
+            """;
+        using var folder = Create(Database, Setup);
+
+        await WriteAsync(folder);
+
+        Assert.Contains("Acquire(services.GetRequiredService<Shop>().Database);\nif (!await", folder.Read(ProgramPath));
+    }
+
+    [Fact]
     public async Task Any_other_write_at_startup_makes_the_replica_unsafe()
     {
         using var folder = Create(Database, GetShop + """shop.Database.ExecuteSqlRaw(File.ReadAllText("seed.sql"));""");
@@ -73,6 +88,75 @@ public sealed class ScaleOutTests
             isReported,
             (await folder.RunAsync("scan", "-v", "detailed")).Contains("SPOF4013", StringComparison.Ordinal)
         );
+    }
+
+    [Theory]
+    [InlineData(
+        """shop.Database.Migrate(); shop.Database.ExecuteSqlRaw(File.ReadAllText("seed.sql"));""",
+        "also runs at each start"
+    )]
+    [InlineData("shop.Database.Migrate(); shop.Rows.Where(row => row.Id > 1).ExecuteDelete();", "also runs at each start")]
+    [InlineData(
+        "var isNew = !shop.Database.CanConnect(); shop.Database.Migrate(); if (isNew) { shop.Rows.Add(new(1)); shop.SaveChanges(); }",
+        "both instances may seed"
+    )]
+    public async Task A_lock_that_may_not_cover_the_work_at_startup_is_unsafe(string setup, string reason)
+    {
+        using var folder = Create(Database, GetShop + setup);
+
+        await folder.AssertBlockedAsync(reason, "SPOF7001");
+    }
+
+    [Theory]
+    [InlineData("""app.MapPost("/a", (Shop shop) => { lock (app) { shop.SaveChanges(); } });""", "a lock around a write")]
+    [InlineData("""app.MapPost("/a", () => { lock (app) { Console.Beep(); } });""", null)]
+    [InlineData("using Timer timer = new(_ => Console.Beep(), null, 0, 1000);", "a timer")]
+    [InlineData(
+        "app.Lifetime.ApplicationStarted.Register(() => app.Services.GetService<Shop>()!.SaveChanges());",
+        "a write after startup"
+    )]
+    [InlineData("app.Lifetime.ApplicationStarted.Register(() => Console.Beep());", null)]
+    [InlineData("""app.MapPost("/a", (string id) => File.WriteAllText("/exports/" + id, "a"));""", "a local file")]
+    [InlineData("""app.MapPost("/a", (string id) => { File.WriteAllText(id, "a"); File.Delete(id); });""", null)]
+    [InlineData("""app.MapPost("/a", (int[] last) => Interlocked.Increment(ref last[0]));""", "a counter")]
+    [InlineData("_ = new LiteDB.LiteDatabase(args[0]);", "a database file")]
+    [InlineData("""var hits = 0; app.MapPost("/a", () => { Interlocked.Increment(ref hits); });""", null)]
+    public async Task Code_that_may_rely_on_being_the_only_process_makes_the_replica_unsafe(string code, string? expected)
+    {
+        using var folder = Create(Database, code);
+
+        var fix = await WriteAsync(folder);
+
+        Assert.Equal(expected is null, (bool)fix["isSafe"]!);
+        Assert.Contains(expected is null ? "" : $"It has {expected} (Web/Program.cs:", $"{fix["reason"]}");
+    }
+
+    [Theory]
+    [InlineData("AddSingleton", false)]
+    [InlineData("AddScoped", true)]
+    public async Task An_event_of_a_singleton_makes_the_replica_unsafe(string registration, bool isSafe)
+    {
+        using var folder = Create(
+            $"builder.Services.{registration}<News>();",
+            types: "class News { public event Action? Changed; }"
+        );
+
+        Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
+    }
+
+    [Theory]
+    [InlineData(Worker, "if (last != DateTime.Today) { last = DateTime.Today; " + Bill + " }", "remembers 'last'")]
+    [InlineData(
+        "foreach (var tenant in args) builder.Services.AddSingleton<IHostedService>(p => new Billing(p.GetService<IServiceScopeFactory>()!));",
+        Bill,
+        "several objects of this class"
+    )]
+    public async Task A_timer_is_not_claimed_if_its_runs_differ(string registration, string work, string reason)
+    {
+        var loop = $"var last = DateTime.MinValue; while (true) {{ {work} await Task.Delay(5000, stop); }}";
+        using var folder = Create(Database + registration, types: CreateWorker(loop));
+
+        await folder.AssertBlockedAsync(reason, "SPOF7001", "--unsafe");
     }
 
     [Fact]
@@ -183,6 +267,68 @@ public sealed class ScaleOutTests
         Assert.Contains("store the sessions in PostgreSQL", $"{fix["summary"]}");
         Assert.Contains("store the Data Protection keys", $"{fix["summary"]}");
         Assert.Contains("CREATE TABLE distributed_cache", $"{fix["cautions"]}");
+    }
+
+    [Theory]
+    [InlineData("cache", false)]
+    [InlineData("", true)]
+    public async Task A_memory_cache_is_an_obstacle_only_if_the_settings_select_it(string address, bool isBlocked)
+    {
+        const string Cache = $"""
+            if (string.IsNullOrEmpty(builder.Configuration.GetConnectionString("Cache"))) builder.Services.AddDistributedMemoryCache();
+            else {Redis}
+            """;
+        using var folder = Create(Cache).Add("Web/appsettings.json", $$"""{ "ConnectionStrings": { "Cache": "{{address}}" } }""");
+
+        await WriteAsync(folder);
+
+        Assert.Equal(isBlocked, folder.ChangedPaths.Length == 0);
+    }
+
+    [Theory]
+    [InlineData("/app/files", "Check that the files of Web/Program.cs:")]
+    [InlineData("/other", "would not share the local files")]
+    public async Task Uploads_on_a_shared_volume_need_only_consent(string mount, string expected)
+    {
+        const string Route =
+            """app.MapPost("/photos", (IFormFile photo) => { using var file = File.Create(Path.Combine(app.Environment.ContentRootPath, "files", photo.FileName)); photo.CopyTo(file); });""";
+        const string Claim =
+            "{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: files }, spec: { accessModes: [ReadWriteMany] } }";
+        var volume = $$"""
+                      volumeMounts: [{ name: data, mountPath: {{mount}} }]
+                  volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]
+            """;
+        using var folder = Create("", Route).Add("web.yaml", Deployment + volume).Add("claim.yaml", Claim);
+
+        await folder.AssertBlockedAsync(expected, "SPOF7001");
+    }
+
+    [Fact]
+    public async Task The_lock_of_FluentMigrator_uses_the_setting_of_its_runner()
+    {
+        const string Runner = """
+            var text = builder.Configuration.GetConnectionString("Shop");
+            builder.Services.AddFluentMigratorCore().ConfigureRunner(runner => runner.AddPostgres().WithGlobalConnectionString(text));
+            """;
+        const string Setup = """
+            Apply(app);
+            static void Apply(WebApplication host)
+            {
+                var runner = host.Services.GetRequiredService<IMigrationRunner>();
+                if (runner.HasMigrationsToApplyUp())
+                {
+                    runner.MigrateUp();
+                }
+            }
+            """;
+        using var folder = Create(Runner, Setup, packages: "FluentMigrator.Runner");
+
+        await WriteAsync(folder, "--unsafe");
+
+        Assert.Matches(
+            """Acquire\(.*NpgsqlFactory.Instance, host.Configuration.GetConnectionString\("Shop"\)\);\s+if """,
+            folder.Read(ProgramPath)
+        );
     }
 
     [Fact]

@@ -40,6 +40,19 @@ public sealed class WorkloadContentTests
         Assert.Equal(isReported, await system.GetSinglePointsAsync() is [{ NodeName: "desk" }]);
     }
 
+    [Theory]
+    [InlineData("batch/v1", "Job", false)]
+    [InlineData("apps/v1", "Deployment", true)]
+    public async Task A_job_with_the_image_of_a_database_is_no_database(string version, string kind, bool isDatabase)
+    {
+        var pods = PodsOfDesk.Replace("acme/other", "'postgres:17'").Replace("app: desk", "app: other");
+        var system = new SmallSystem().Deploy("desk", 1).AddObject(version, kind, "other", pods);
+
+        var components = (await system.ScanAsync()).System.AnalyzedTargets.Single().Components;
+
+        Assert.Equal(isDatabase, components.Any(component => component.Kind == ComponentKind.Database));
+    }
+
     [Fact]
     public async Task The_name_of_a_workload_selects_it_although_its_Service_has_that_name()
     {

@@ -29,6 +29,19 @@ public sealed class GeneratedSigningKeyRuleTests
         Assert.Equal(DiagnosticSeverity.Info, Assert.Single(await Test.RunAsync(CreateProgram(Code + Validation))).Severity);
     }
 
+    [Fact]
+    public async Task A_random_key_in_a_local_file_is_a_note()
+    {
+        const string Code = """
+            var rsa = RSA.Create(2048);
+            if (File.Exists("key.pem")) rsa.ImportFromPem(File.ReadAllText("key.pem"));
+            else File.WriteAllText("key.pem", rsa.ExportRSAPrivateKeyPem());
+            var key = new RsaSecurityKey(rsa);
+            """;
+
+        Assert.Equal(DiagnosticSeverity.Info, Assert.Single(await Test.RunAsync(CreateProgram(Code + Validation))).Severity);
+    }
+
     [Theory]
     [InlineData("""var key = new SymmetricSecurityKey(Convert.FromBase64String(builder.Configuration["Key"]!));""")]
     [InlineData(

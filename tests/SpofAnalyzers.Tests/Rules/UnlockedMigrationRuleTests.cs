@@ -39,6 +39,21 @@ public sealed class UnlockedMigrationRuleTests
     [InlineData("new Birds().Migrate();")]
     public Task Locked_repeatable_and_other_work_is_not_reported(string startup) => Test.VerifyAsync(CreateProgram(startup));
 
+    [Theory]
+    [InlineData("foreach (var id in new[] { 1, 2 })", true)]
+    [InlineData("while (await queue.WaitToReadAsync())", false)]
+    public Task A_hosted_service_seeds_only_if_it_does_not_wait_for_work(string loop, bool isReported)
+    {
+        var service = $$"""
+            class Setup(Shop shop, System.Threading.Channels.ChannelReader<int> queue) : BackgroundService
+            {
+                protected override Task ExecuteAsync(CancellationToken stop) => RunAsync();
+                private async Task RunAsync() { await Task.Yield(); {{loop}} { shop.Rooms.Add(new(1)); shop.[|SaveChanges|](); } }
+            }
+            """;
+        return Test.VerifyAsync(isReported, CreateProgram("") + service);
+    }
+
     [Fact]
     public Task A_program_that_only_migrates_is_not_reported() =>
         Test.VerifyAsync("new DbUp.UpgradeEngine().Build().PerformUpgrade();");

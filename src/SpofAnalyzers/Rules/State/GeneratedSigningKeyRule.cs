@@ -41,10 +41,11 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
         );
         var origins = search.GetLeaves().Where(origin => !origin.ConstantValue.HasValue).ToList();
         var isHash = typeName.StartsWith("HMAC", StringComparison.Ordinal);
+        var isInFile = search.GetNodes().SelectMany(FindCallsWithValue).Any(IsFileWrite);
         if (
             origins.Find(IsRandom) is not { } random
             || DevelopmentOnlyCode.IsDevelopmentOnly(random)
-            || search.GetNodes().Any(MayBeLoadedOrSaved)
+            || (!isInFile && search.GetNodes().Any(MayBeLoadedOrSaved))
             || (isHash && !search.GetNodes().Any(IsLongLived))
         )
         {
@@ -56,6 +57,7 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
         var finding = CreateFinding(operation.GetNameLocation(), FixText, typeName, Message)
             .WithProperty(FindingKeys.DependencyKind, "inProcessState")
             .WithProperty(FindingKeys.LostContent, "random signing key")
+            .WithCaveat("its file may be on a shared volume", isInFile)
             .WithCaveat("the hash may be used only within the process", isHash)
             .WithHostCaveat("no code is known to validate tokens with it", !isValidated)
             .WithCaveat(
@@ -115,17 +117,23 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
                 .Any(IsImport);
         }
 
-        var calls = value is ILocalReferenceOperation local
-            ? ValueFlow.FindReads(local.Local, local).SelectMany(read => read.GetAncestors()).OfType<IInvocationOperation>()
-            : [];
-        return calls.Any(call =>
-            (call.Syntax is InvocationExpressionSyntax syntax && IsImport(syntax))
-            || (StoreWrites.IsPersistenceCall(call) && !call.TargetMethod.IsExtensionOn("IServiceCollection"))
-        );
+        return FindCallsWithValue(value)
+            .Any(call =>
+                (call.Syntax is InvocationExpressionSyntax syntax && IsImport(syntax))
+                || (StoreWrites.IsPersistenceCall(call) && !call.TargetMethod.IsExtensionOn("IServiceCollection"))
+            );
 
         static bool IsImport(InvocationExpressionSyntax call) =>
             MethodNameVerbs.StartsWithWord(SyntaxNameIndex.GetSimpleName(call) ?? "", ["Import", "FromXmlString"]);
     }
+
+    private static IEnumerable<IInvocationOperation> FindCallsWithValue(IOperation value) =>
+        value is ILocalReferenceOperation local
+            ? ValueFlow.FindReads(local.Local, local).SelectMany(read => read.GetAncestors()).OfType<IInvocationOperation>()
+            : [];
+
+    private static bool IsFileWrite(IInvocationOperation call) =>
+        call.TargetMethod.ContainingType.Name == "File" && StoreWrites.IsPersistenceCall(call);
 
     /// <summary>A key in a local variable or a property is usually a salt that is stored with its hash.</summary>
     private static bool IsLongLived(IOperation value) =>

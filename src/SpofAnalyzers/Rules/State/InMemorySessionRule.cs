@@ -104,7 +104,8 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         {
             Caveat = "production may take another branch",
         };
-        return hasSession ? finding.WithMultiReplicaImpact("each takes this branch and has different data") : finding;
+        finding = finding.WithMultiReplicaImpact("each takes this branch and has different data");
+        return hasSession ? finding : finding.WithProperty(FindingKeys.IsMinorWithReplicas, "true");
     }
 
     /// <summary>

@@ -44,7 +44,7 @@ internal sealed class UnlockedMigrationRule() : OperationRule(Rule)
             ? finding.WithMultiReplicaImpact("each can apply the same script")
             : finding
                 .WithMultiReplicaImpact("one can fail or repeat the work")
-                .WithProperty(FindingKeys.IsRareWithReplicas, "true");
+                .WithProperty(FindingKeys.IsMinorWithReplicas, "true");
     }
 
     private static bool MayRunAtStartup(
@@ -58,7 +58,7 @@ internal sealed class UnlockedMigrationRule() : OperationRule(Rule)
         var runsAtStartup = CodePhase.GetPhase(operation, context, cancellationToken) switch
         {
             UsePhase.Startup => true,
-            UsePhase.Background => isMigration || sites.Any(IsInOneTimeService),
+            UsePhase.Background => isMigration || (sites.Any(IsInOneTimeService) && !sites.Any(IsInWorkLoop)),
             _ => isMigration && !CodePhase.RunsWhileServing(operation, context),
         };
         return runsAtStartup && !sites.Any(IsInSeparateCommand);
@@ -68,6 +68,10 @@ internal sealed class UnlockedMigrationRule() : OperationRule(Rule)
         site.GetEnclosingSymbol() is IMethodSymbol { Name: "ExecuteAsync", IsOverride: true } method
         && CodePhase.IsHostedService(method.ContainingType)
         && !site.IsInLoop();
+
+    /// <summary>Returns true in a loop that waits for work. A loop over the rows to seed is none.</summary>
+    private static bool IsInWorkLoop(IOperation site) =>
+        site.GetAncestors().Any(outer => outer is IWhileLoopOperation or IForEachLoopOperation { IsAsynchronous: true });
 
     /// <summary>Returns true in a branch of <c>Main</c> that exits instead of running the host, as for a <c>--migrate</c> argument.</summary>
     private static bool IsInSeparateCommand(IOperation site) =>

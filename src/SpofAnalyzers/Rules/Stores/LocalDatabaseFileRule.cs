@@ -16,7 +16,7 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 
-    private static readonly string[] EmbeddedClientTypeNames = ["SqliteConnection", "LiteDatabase"];
+    internal static readonly string[] EmbeddedClientTypeNames = ["SqliteConnection", "LiteDatabase"];
 
     public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
