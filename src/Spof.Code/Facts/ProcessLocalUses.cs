@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Connections;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Search;
 
@@ -17,6 +18,8 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
 
     private static readonly string[] FileWriteMethods = ["WriteAll*", "AppendAll*", "Create", "CreateText", "OpenWrite"];
 
+    private readonly UnusedClassFinder _unusedClasses = new(context, trees, cancellationToken) { SearchesAllProjects = true };
+
     /// <summary>Returns the uses, each with a noun phrase that describes it.</summary>
     public List<(string Description, Location Location)> Find() =>
         [
@@ -28,9 +31,6 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             .. Describe("a counter", FindCalls("Increment").Where(IsCounterRead).Select(call => call.Syntax)),
             .. Describe("an event", FindSyntax<EventFieldDeclarationSyntax>("event").Where(IsProcessWide)),
         ];
-
-    private static IEnumerable<(string, Location)> Describe(string description, IEnumerable<SyntaxNode> uses) =>
-        uses.Take(MaxUsesOfKind).Select(use => (description, use.GetLocation()));
 
     private static bool IsCounterRead(IInvocationOperation call) =>
         call is { TargetMethod.ContainingType.Name: nameof(Interlocked), Parent: not IExpressionStatementOperation };
@@ -45,6 +45,11 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             .DescendantNodes()
             .OfType<InvocationExpressionSyntax>()
             .Any(call => SyntaxNameIndex.GetSimpleName(call) == nameof(File.Delete));
+
+    private IEnumerable<(string, Location)> Describe(string description, IEnumerable<SyntaxNode> uses) =>
+        uses.Where(use => _unusedClasses.FindUnusedContainingClass(use) is null)
+            .Take(MaxUsesOfKind)
+            .Select(use => (description, use.GetLocation()));
 
     private IEnumerable<SyntaxNode> FindLocks() =>
         FindCalls("Wait", "WaitAsync")

@@ -34,6 +34,7 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         CreateEnumConverter<ComponentUsage>(),
         CreateEnumConverter<FailureDomainKind>(),
         CreateEnumConverter<FailureModeStatus>(),
+        CreateEnumConverter<ScaleOutBlockerKind>(),
         CreateEnumConverter<LossKind>(),
         CreateEnumConverter<LossScope>(),
         CreateEnumConverter<EntryKind>(),

@@ -239,6 +239,50 @@ public sealed class CloudFixTests
     }
 
     [Fact]
+    public async Task A_count_that_environments_share_becomes_a_parameter_of_an_ARM_template()
+    {
+        const string Template = """
+            {
+              "$schema": "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#",
+              "parameters": {
+                "tier": { "type": "string" }
+              },
+              "resources": [
+                {
+                  "type": "Microsoft.Web/serverfarms",
+                  "name": "plan",
+                  "sku": { "name": "[parameters('tier')]", "capacity": 1 }
+                },
+                {
+                  "type": "Microsoft.Web/sites",
+                  "name": "web",
+                  "properties": { "serverFarmId": "[resourceId('Microsoft.Web/serverfarms', 'plan')]" }
+                }
+              ]
+            }
+            """;
+        const string Parameters = """
+            {
+              "$schema": "https://schema.management.azure.com/schemas/2019-04-01/deploymentParameters.json#",
+              "parameters": {
+                "tier": { "value": "S1" }
+              }
+            }
+            """;
+        using var folder = new FixFolder(
+            ("azuredeploy.json", Template),
+            ("azuredeploy.parameters.prod.json", Parameters),
+            ("azuredeploy.parameters.dev.json", Parameters)
+        );
+
+        await folder.WriteAsync("SPOF7001", "--unsafe");
+
+        Assert.Equal(["azuredeploy.json", "azuredeploy.parameters.prod.json"], folder.ChangedPaths);
+        Assert.Matches(@"""defaultValue"": 1[\s\S]*""capacity"": ""\[parameters\(", folder.Read("azuredeploy.json"));
+        Assert.Contains("\"value\": 2", folder.Read("azuredeploy.parameters.prod.json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_missing_property_is_added_to_a_CloudFormation_template()
     {
         const string Template = """

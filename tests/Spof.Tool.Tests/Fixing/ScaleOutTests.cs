@@ -378,6 +378,66 @@ public sealed class ScaleOutTests
         Assert.Contains("path: /livez", folder.Read("deploy/web.yaml"));
     }
 
+    [Fact]
+    public async Task A_container_app_gets_the_path_of_the_new_liveness_endpoint()
+    {
+        const string App = """
+            resource web 'Microsoft.App/containerApps@2024-03-01' = {
+              name: 'bookings'
+              properties: {
+                configuration: { ingress: { external: true, targetPort: 8080 } }
+                template: {
+                  containers: [
+                    {
+                      name: 'bookings'
+                      image: 'acme/bookings:1'
+                      probes: [{ type: 'Liveness', httpGet: { path: '/health', port: 8080 } }]
+                    }
+                  ]
+                  scale: { minReplicas: 1 }
+                }
+              }
+            }
+            """;
+        using var folder = CopySample("Bookings").Add("deploy/web.yaml", "").Add("main.bicep", App);
+
+        await folder.WriteAsync("SPOF7009", "--unsafe");
+
+        Assert.Contains("path: '/livez'", folder.Read("main.bicep"));
+    }
+
+    [Fact]
+    public async Task A_chart_gets_the_path_of_the_new_liveness_endpoint_in_its_values()
+    {
+        using var folder = CopySample("Bookings");
+        folder
+            .Add("chart/Chart.yaml", "{ apiVersion: v2, name: web, version: 1.0.0 }")
+            .Add("chart/values.yaml", "livenessPath: /health\n")
+            .Add("chart/templates/web.yaml", folder.Read("deploy/web.yaml").Replace("/health", "\"{{ .Values.livenessPath }}\""))
+            .Add("deploy/web.yaml", "");
+
+        await folder.WriteAsync("SPOF7009", "--unsafe");
+
+        Assert.Equal("livenessPath: /livez\n", folder.Read("chart/values.yaml"));
+    }
+
+    [Theory]
+    [InlineData("", "soft")]
+    [InlineData(".WithRegisteredDistributedLocker()", "hard")]
+    [InlineData(
+        ".WithRegisteredDistributedLocker().WithDefaultEntryOptions(o => o.DistributedLockTimeout = TimeSpan.FromSeconds(1))",
+        "soft"
+    )]
+    public async Task A_miss_of_FusionCache_requires_Redis_if_it_waits_for_a_lock(string locker, string strength)
+    {
+        const string Route =
+            """app.MapGet("/a", (ZiggyCreatures.Caching.Fusion.IFusionCache cache) => cache.GetOrSet("a", () => 1));""";
+        var setup = $"{Redis} builder.Services.AddFusionCache().WithRegisteredDistributedCache(){locker};";
+        using var folder = Create(setup, Route, packages: "ZiggyCreatures.FusionCache");
+
+        Assert.Matches($"GET /a,Redis[^,]*,{strength}", await folder.RunAsync("routes", "--format", "csv"));
+    }
+
     private static string Unwrap(string output) => string.Join(' ', output.Split().Where(word => word.Length > 0));
 
     private static string CreateWorker(string body) =>
