@@ -109,7 +109,15 @@ internal sealed class EditProof(Assessment before, Assessment after)
             .Where(group => CountSevere(group) > CountSevere(_findingsBefore[group.Key]))
             .Select(group => group.MaxBy(other => other.Level)!)
             .FirstOrDefault(other => !IsNextWeakness(other, changedIds) && !IsRevealedBy(other, finding));
-        return raised is null ? null : new($"The edit would cause {raised.RuleId}: {raised.Message}", raised.PrimaryEvidence?.At);
+        return raised switch
+        {
+            null => null,
+            { Condition: { } condition, TargetId: { } id } when finding.TargetId is not null && id != finding.TargetId => new(
+                $"After the edit, the scan would assume that {condition}. Name the production deployment under 'targets' in spof.yml.",
+                raised.PrimaryEvidence?.At
+            ),
+            _ => new($"The edit would cause {raised.RuleId}: {raised.Message}", raised.PrimaryEvidence?.At),
+        };
     }
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Finds the connection strings that a program already uses, so that an edit needs no new setting.</summary>
 internal static class ExistingConnections
 {
-    /// <summary>Returns code that reads the only Redis connection string at a node; null if there is none.</summary>
+    /// <summary>Returns code that reads the only Redis connection string of a node's file, or else of the program; null if there is none.</summary>
     public static string? FormatRedis(SyntaxNode node, FixContext context)
     {
         var options = FindCalls(context, "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache")
@@ -15,7 +15,9 @@ internal static class ExistingConnections
             .Select(assignment => assignment.Value);
         var clients = FindCalls(context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
             .Where(call => call.TargetMethod.ContainingAssembly.Name.Contains("Redis"));
-        return Format(options.Concat(clients.SelectMany(GetStrings)), node, context);
+        var values = options.Concat(clients.SelectMany(GetStrings)).ToList();
+        return Format(values.Where(value => value.Syntax.SyntaxTree == node.SyntaxTree), node, context)
+            ?? Format(values, node, context);
     }
 
     /// <summary>Returns code that reads the only PostgreSQL connection string at a node; null if there is none.</summary>

@@ -21,6 +21,23 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     }
 
     [Fact]
+    public async Task Of_several_Redis_servers_that_of_the_same_file_is_used()
+    {
+        const string Library = """
+            public static class Feeds
+            {
+                public static void AddFeeds(this WebApplicationBuilder builder) =>
+                    builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Feeds"]!));
+            }
+            """;
+        var solution = new FixSolution(new LocalDataProtectionKeysCodeFix())
+            .AddLibrary(Library)
+            .AddHost("services.AddRazorPages();\nbuilder.AddFeeds();" + Redis);
+
+        Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", await solution.FixAllAsync());
+    }
+
+    [Fact]
     public async Task The_database_is_preferred_and_its_new_table_needs_consent()
     {
         var solution = Create(Redis + Database);
