@@ -114,6 +114,15 @@ internal sealed class CodeWitnesses
     /// <summary>Returns false if no analyzed program references a project, so that nothing is known about its callers.</summary>
     public bool IsInProgram(string projectId) => _programsByProjectId.Contains(projectId);
 
+    /// <summary>Returns true if the call graph of another program contains the code of a finding, and that of this program does not.</summary>
+    public bool IsRunOnlyByOthers(CodeFinding finding, string programId)
+    {
+        var callers = _programsByProjectId[finding.ProjectId]
+            .Where(program => program.ReachedCode.GetReachability(finding.Evidence[0].At) == Reachability.Reached)
+            .ToList();
+        return callers.Count > 0 && callers.TrueForAll(program => program.Id != programId);
+    }
+
     /// <summary>Returns the verdict on a finding, or null if a call graph cannot decide its rule.</summary>
     public CodeWitness? Find(CodeFinding finding) =>
         finding.RuleId switch

@@ -63,11 +63,13 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
             .OrderByDescending(names => names.Key == MoveStepFormat)
             .Select(names => string.Format(CultureInfo.InvariantCulture, names.Key, FormatNames([.. names.Distinct()])))
             .ToList();
-        return steps.Count == 0 ? null : Phrases.Capitalize(Phrases.FormatAll([.. steps]));
+        return steps.Count == 0 ? null : Phrases.Capitalize(string.Join(", ", steps));
     }
 
     private static string FormatNames(string[] names) =>
-        names.Length > 2 ? Phrases.FormatList(names, maxShown: 2) : Phrases.FormatAll(names);
+        names.Length > 2 || names.Any(name => name.Contains(" and ", StringComparison.Ordinal))
+            ? Phrases.FormatList(names, maxShown: 2)
+            : Phrases.FormatAll(names);
 
     private static string GetStepFormat(ScaleOutBlocker blocker) =>
         blocker switch

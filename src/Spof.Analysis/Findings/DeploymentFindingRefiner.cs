@@ -21,6 +21,10 @@ internal static class DeploymentFindingRefiner
         }
 
         var witnesses = new CodeWitnesses(system);
+        system = system with
+        {
+            ProgramDeployments = [.. system.ProgramDeployments.Select(program => RemoveMigrationsOfOthers(program, witnesses))],
+        };
         return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses, isTurnedOff))],
@@ -28,6 +32,16 @@ internal static class DeploymentFindingRefiner
             ProgramDeployments = [],
         };
     }
+
+    /// <summary>Several programs often reference the library with the migration, but only one of them calls it.</summary>
+    private static ProgramDeployment RemoveMigrationsOfOthers(ProgramDeployment program, CodeWitnesses witnesses) =>
+        program with
+        {
+            Findings = program.Findings.RemoveAll(configured =>
+                configured.Deferred.Finding is { RuleId: RuleIds.UnlockedMigration } finding
+                && witnesses.IsRunOnlyByOthers(finding, program.Projects[0].Id)
+            ),
+        };
 
     /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
     private static IEnumerable<CodeFinding> RefineFindings(SystemModel system)

@@ -356,6 +356,31 @@ public sealed class LibraryStateTests
         Assert.Equal(FindingLevel.Note, Assert.Single(assessment.Findings, finding => finding.RuleId == Rule).Level);
     }
 
+    [Fact]
+    public async Task A_migration_in_a_shared_library_blocks_only_the_program_that_calls_it()
+    {
+        const string Library = """
+            using Microsoft.AspNetCore.Builder;
+            using Microsoft.EntityFrameworkCore;
+            using Microsoft.Extensions.DependencyInjection;
+            public static class Setup
+            {
+                public static void Prepare(this WebApplication app) => app.Services.GetRequiredService<DbContext>().Database.Migrate();
+            }
+            """;
+        const string Package = "Npgsql.EntityFrameworkCore.PostgreSQL";
+        var assessment = await new SmallSystem()
+            .AddProgram("stock", "", "app.Prepare();" + Page, "", Package)
+            .AddProgram("desk", "builder.Services.AddUnrestored();", Page, "", "Acme.Unrestored")
+            .AddLibrary("data", Library, "stock", "desk")
+            .Deploy("stock", 1)
+            .Deploy("desk", 1)
+            .ScanAsync();
+
+        var blocked = assessment.System.Targets[0].Components.Where(component => !component.ScaleOutBlockers.IsEmpty);
+        Assert.Equal("stock", Assert.Single(blocked).Name);
+    }
+
     private static async Task<FindingLevel?> GetLevelAsync(string package, string calls, string types = "")
     {
         var system = new SmallSystem()
