@@ -23,7 +23,7 @@ internal static class DeploymentFindingRefiner
         var witnesses = new CodeWitnesses(system);
         system = system with
         {
-            ProgramDeployments = [.. system.ProgramDeployments.Select(program => RemoveMigrationsOfOthers(program, witnesses))],
+            ProgramDeployments = [.. system.ProgramDeployments.Select(program => RemoveWorkOfOthers(program, witnesses))],
         };
         return system with
         {
@@ -33,12 +33,12 @@ internal static class DeploymentFindingRefiner
         };
     }
 
-    /// <summary>Several programs often reference the library with the migration, but only one of them calls it.</summary>
-    private static ProgramDeployment RemoveMigrationsOfOthers(ProgramDeployment program, CodeWitnesses witnesses) =>
+    /// <summary>Several programs often reference the library with the migration or the scheduler, but only one of them calls it.</summary>
+    private static ProgramDeployment RemoveWorkOfOthers(ProgramDeployment program, CodeWitnesses witnesses) =>
         program with
         {
             Findings = program.Findings.RemoveAll(configured =>
-                configured.Deferred.Finding is { RuleId: RuleIds.UnlockedMigration } finding
+                configured.Deferred.Finding is { RuleId: RuleIds.UnlockedMigration or RuleIds.InMemoryJobStore } finding
                 && witnesses.IsRunOnlyByOthers(finding, program.Projects[0].Id)
             ),
         };

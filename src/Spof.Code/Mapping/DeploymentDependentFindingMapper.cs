@@ -44,10 +44,13 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
         var isInBranch = RegistrationConditions.IsConditional(node);
+
+        // A setting in a caller often leaves the jobs to one of several programs.
+        var runsJobs = node is TypeDeclarationSyntax || mapped.RuleId == Shared.RuleIds.InMemoryJobStore;
         return deferred with
         {
             IsInBranch = isInBranch,
-            CasesByProgram = isInBranch || node is TypeDeclarationSyntax ? FindSelectingCases(node) : [],
+            CasesByProgram = isInBranch || runsJobs ? FindSelectingCases(node) : [],
             Connection = CreateDeferredConnection(finding),
         };
     }

@@ -381,6 +381,21 @@ public sealed class LibraryStateTests
         Assert.Equal("stock", Assert.Single(blocked).Name);
     }
 
+    [Theory]
+    [InlineData("true", false)]
+    [InlineData("false", true)]
+    public async Task A_scheduler_that_a_setting_leaves_to_a_worker_is_not_replicated(string usesWorker, bool isWarning)
+    {
+        const string Setup = """if (!builder.Configuration.GetValue<bool>("UseWorker")) Jobs.Add(builder.Services);""";
+        const string Jobs = "class Jobs { public static void Add(IServiceCollection services) => services.AddQuartz(); }";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, Page, Jobs, "Quartz", "Quartz.Extensions.DependencyInjection")
+            .AddUsings("desk", "Quartz")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("UseWorker", usesWorker));
+
+        Assert.Equal(isWarning, (await system.GetFindingAsync("SPOF4006"))?.Level == FindingLevel.Warning);
+    }
+
     private static async Task<FindingLevel?> GetLevelAsync(string package, string calls, string types = "")
     {
         var system = new SmallSystem()

@@ -49,7 +49,14 @@ public sealed class GeneratedSigningKeyRuleTests
     )]
     [InlineData("SecurityKey? key = null; if (builder.Environment.IsDevelopment()) { key = new RsaSecurityKey(RSA.Create()); }")]
     [InlineData("SecurityKey? key = null; var salt = RandomNumberGenerator.GetBytes(16); using var hash = new HMACSHA256(salt);")]
-    public Task A_configured_key_a_development_key_and_a_salt_are_not_reported(string code) =>
+    [InlineData(
+        """
+            var key = new RsaSecurityKey(RSA.Create(2048));
+            var secret = key.Rsa.ExportParameters(true).D;
+            StackExchange.Redis.ConnectionMultiplexer.Connect("keys").GetDatabase().StringSet("key", secret);
+            """
+    )]
+    public Task A_configured_or_stored_key_a_development_key_and_a_salt_are_not_reported(string code) =>
         Test.VerifyAsync(CreateProgram(code + Validation));
 
     private static string CreateProgram(string code) =>

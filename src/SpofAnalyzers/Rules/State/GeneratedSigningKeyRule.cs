@@ -45,7 +45,7 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
         if (
             origins.Find(IsRandom) is not { } random
             || DevelopmentOnlyCode.IsDevelopmentOnly(random)
-            || (!isInFile && search.GetNodes().Any(MayBeLoadedOrSaved))
+            || (!isInFile && (search.GetNodes().Any(MayBeLoadedOrSaved) || IsExportedToStore(operation)))
             || (isHash && !search.GetNodes().Any(IsLongLived))
         )
         {
@@ -131,6 +131,15 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
         value is ILocalReferenceOperation local
             ? ValueFlow.FindReads(local.Local, local).SelectMany(read => read.GetAncestors()).OfType<IInvocationOperation>()
             : [];
+
+    /// <summary>Returns true if the function that creates a key also exports a private key and writes to a store.</summary>
+    private static bool IsExportedToStore(IOperation key)
+    {
+        var calls = key.GetEnclosingFunction().Descendants().OfType<IInvocationOperation>().ToList();
+        return calls.Exists(call =>
+                call is { TargetMethod.Name: "ExportParameters", Arguments: [{ Value.ConstantValue.Value: true }] }
+            ) && calls.Exists(call => StoreWrites.IsPersistenceCall(call) && !IsFileWrite(call));
+    }
 
     private static bool IsFileWrite(IInvocationOperation call) =>
         call.TargetMethod.ContainingType.Name == "File" && StoreWrites.IsPersistenceCall(call);
