@@ -10,10 +10,10 @@ internal static class ExistingConnections
     /// <summary>Returns code that reads the only Redis connection string of a node's file, or else of the program; null if there is none.</summary>
     public static string? FormatRedis(SyntaxNode node, FixContext context)
     {
-        var options = FindCalls(context, "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache")
+        var options = FindCalls(node, context, "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache")
             .SelectMany(call => call.FindPropertyAssignments("Configuration"))
             .Select(assignment => assignment.Value);
-        var clients = FindCalls(context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
+        var clients = FindCalls(node, context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
             .Where(call => call.TargetMethod.ContainingAssembly.Name.Contains("Redis"));
         var values = options.Concat(clients.SelectMany(GetStrings)).ToList();
         return Format(values.Where(value => value.Syntax.SyntaxTree == node.SyntaxTree), node, context)
@@ -22,7 +22,7 @@ internal static class ExistingConnections
 
     /// <summary>Returns code that reads the only PostgreSQL connection string at a node; null if there is none.</summary>
     public static string? FormatPostgres(SyntaxNode node, FixContext context) =>
-        Format(FindCalls(context, "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource").SelectMany(GetStrings), node, context);
+        Format(FindCalls(node, context, "UseNpgsql", "AddNpgsql", "AddNpgsqlDataSource").SelectMany(GetStrings), node, context);
 
     /// <summary>Returns code that reads the setting from which all the values come; null unless there is exactly one.</summary>
     public static string? Format(IEnumerable<IOperation> values, SyntaxNode node, FixContext context)
@@ -54,17 +54,23 @@ internal static class ExistingConnections
             ? address.Key
             : null;
 
-    /// <summary>Omits conditional calls, because the deployment may lack their setting.</summary>
-    private static IEnumerable<IInvocationOperation> FindCalls(FixContext context, params string[] names) =>
+    /// <summary>Omits calls that may not run when a node does, because the deployment may lack their setting.</summary>
+    private static IEnumerable<IInvocationOperation> FindCalls(SyntaxNode node, FixContext context, params string[] names) =>
         names
             .SelectMany(name => CallSearch.FindCallsByName(name, context.Application, context.CancellationToken))
             .Where(call => SetupCalls.MayRun(call.Syntax, context.Application, context.CancellationToken))
             .Where(call =>
-                Callers
+                IsAlwaysRunWith(call.Syntax, node)
+                || Callers
                     .Get(context.Application)
                     .SearchOnlyCallers(call, context.CancellationToken)
                     .Any(site => RegistrationConditions.IsConditional(site.Syntax)) == false
             );
+
+    private static bool IsAlwaysRunWith(SyntaxNode call, SyntaxNode node) =>
+        call.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block
+        && block.Contains(node)
+        && !call.Ancestors().TakeWhile(outer => outer != block).Any(RegistrationConditions.IsBranch);
 
     private static IEnumerable<IOperation> GetStrings(IInvocationOperation call) =>
         call

@@ -38,6 +38,16 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     }
 
     [Fact]
+    public async Task A_conditional_Redis_is_used_if_the_keys_are_needed_only_beside_it()
+    {
+        var solution = new FixSolution(new LocalDataProtectionKeysCodeFix()).AddHost(
+            $"if (args is [])\n{{\nservices.AddRazorPages();\n{Redis}\n}}"
+        );
+
+        Assert.Contains("PersistKeysToStackExchangeRedis", await solution.FixAllAsync());
+    }
+
+    [Fact]
     public async Task The_database_is_preferred_and_its_new_table_needs_consent()
     {
         var solution = Create(Redis + Database);
