@@ -13,6 +13,7 @@ from .pair import INSTANCES, Browser, Pair
 
 BOOKINGS, CHAT = REPOSITORY / "samples/Bookings", REPOSITORY / "eng/checks/two_instances/chat"
 RACE_ATTEMPTS, PERIODS, SIGN_IN_SECONDS = 4, 10, 20
+WORDS = {True: "works", False: "fails"}
 MARIADB_EDITS = [
     (r'Npgsql.EntityFrameworkCore.PostgreSQL" Version="[\d.]+', 'Pomelo.EntityFrameworkCore.MySql" Version="9.0.0'),
     (r'(HealthChecks.EntityFrameworkCore" Version=")[\d.]+', r"\g<1>9.0.0"),
@@ -21,6 +22,55 @@ MARIADB_EDITS = [
 ]
 RETRY_EDITS = [(r"UseNpgsql\((.*?\))", r"UseNpgsql(\1, npgsql => npgsql.EnableRetryOnFailure()"), (r"(?s)using \(var scope.*?\n}\n", "")]
 STARTUP_RUN_EDITS = [(r"(?s)(while \(await timer.*?\)\))(.*\n        })", r"do\2 \1;")]
+DELAY_LOOP_EDITS = [
+    (r"using var timer = new PeriodicTimer\((.*)\);", r"var period = \1;"),
+    (r"(?s)await timer.WaitForNextTickAsync\(stoppingToken\)(.*)\n        }", r"true\1\n            await Task.Delay(period, stoppingToken);\n        }"),
+]
+CALLBACK_EDITS = [
+    (r"using var timer = new PeriodicTimer\((.*)\);", r"var period = \1;"),
+    (r"(?s)while \(await timer.*?\)\)(.*\n        })", r"using var timer = new Timer(async _ =>\1, null, period, period);\n        await Task.Delay(-1, stoppingToken);"),
+]
+IDENTITY_EDITS = [
+    (r"</ItemGroup>", r'<PackageReference Include="Microsoft.AspNetCore.Identity.EntityFrameworkCore" Version="10.0.15" />\n\g<0>'),
+    (r": DbContext\(options\)", ": Microsoft.AspNetCore.Identity.EntityFrameworkCore.IdentityDbContext(options)"),
+    (r"using Bookings;", r"\g<0>\nusing Microsoft.AspNetCore.Identity;"),
+    (r"var app =", r"builder.Services.AddIdentityCore<IdentityUser>().AddRoles<IdentityRole>().AddEntityFrameworkStores<Hotel>();\n\g<0>"),
+    (
+        r"app.UseSession",
+        r"""using var accounts = app.Services.CreateScope();
+var roles = accounts.ServiceProvider.GetRequiredService<RoleManager<IdentityRole>>();
+if (!await roles.RoleExistsAsync("Clerk"))
+{
+    await Task.Delay(2000);
+    if (!(await roles.CreateAsync(new("Clerk"))).Succeeded) throw new InvalidOperationException("The role exists.");
+}
+\g<0>""",
+    ),
+]
+FLUENT_MIGRATOR_EDITS = [
+    (r'dbup-postgresql" Version="[\d.]+', r'FluentMigrator.Runner" Version="8.0.1" />\n<PackageReference Include="Npgsql" Version="10.0.3'),
+    (r"using DbUp;", "using FluentMigrator;\nusing FluentMigrator.Runner;"),
+    (
+        r"(?s)var upgrader.*?\n}\n",
+        """builder.Services.AddFluentMigratorCore().ConfigureRunner(runner => runner.AddPostgres()
+    .WithGlobalConnectionString(builder.Configuration.GetConnectionString("Hotel")).ScanIn(typeof(AddRoom).Assembly).For.Migrations());
+""",
+    ),
+    (r"app.UseSession", r"app.Services.CreateScope().ServiceProvider.GetRequiredService<IMigrationRunner>().MigrateUp();\n\g<0>"),
+    (
+        r"internal sealed class Lobby",
+        r'''[Migration(1)]
+public sealed class AddRoom : ForwardOnlyMigration
+{
+    public override void Up() => Execute.Sql("""select pg_sleep(2); create table "Rooms" as select 'Garden' as name""");
+}
+\g<0>''',
+    ),
+]
+DATA_SOURCE_EDITS = [
+    (r"</ItemGroup>", r'<PackageReference Include="Npgsql.DependencyInjection" Version="10.0.3" />\n\g<0>'),
+    (r"var app =", r'builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString("Hotel")!);\n\g<0>'),
+]
 
 Version = collections.namedtuple("Version", "build manifest code")
 
@@ -144,10 +194,42 @@ def check_steps(program, edits, start_database, tool, folder):
     """Yields whether each check passed, and what happened."""
     before, after = build_before_and_after(program, edits, tool, folder)
     results = [observe(version, before, start_database) for version in (before, after)]
-    words = {True: "works", False: "fails"}
     for should_work_before, old, new in zip((False, True), *results):
         for name in old:
-            yield (old[name], new.get(name)) == (should_work_before, True), f"{name}: {words[old[name]]} before, {words.get(new.get(name))} after"
+            yield (old[name], new.get(name)) == (should_work_before, True), f"{name}: {WORDS[old[name]]} before, {WORDS.get(new.get(name))} after"
+
+
+def check_obstacle(program, edits, is_working, tool, folder):
+    """Checks one obstacle in a variant of a program."""
+    before, after = (is_working(version) for version in build_before_and_after(program, edits, tool, folder))
+    yield (before, after) == (False, True), f"{WORDS[before]} before, {WORDS[after]} after"
+
+
+def sets_up_empty_database(version):
+    return sets_up_once(version, databases.start_postgres, is_existing=False)
+
+
+def seeds_roles_once(version):
+    with Pair() as pair:
+        database = databases.start_postgres(pair)
+        pair.start(version.build, ["a"])
+        database.query('delete from "AspNetRoles"')
+        return pair.start(version.build) and count_rows(database, "AspNetRoles") == 1
+
+
+def bills_once_per_period(version):
+    with Pair() as pair:
+        database = databases.start_postgres(pair)
+        pair.settings["BillingPeriod"] = "00:00:01"
+        pair.start(version.build, ["a"])
+        return pair.start(version.build, ["b"]) and runs_once_per_period(database) and runs_without(pair, "a", database, version)
+
+
+def shares_keys_in_database(version):
+    with Pair() as pair:
+        database, _ = databases.start_postgres(pair), databases.start_redis(pair)
+        is_started = all(pair.start(version.build, [name]) for name in INSTANCES)
+        return is_started and is_signed_in(sign_in(pair, "a"), "b") and count_rows(database, "shared_keys") == 1
 
 
 def check_start_without_database(tool, folder):
@@ -184,5 +266,10 @@ SCENARIOS = {
     "bookings-mariadb": functools.partial(check_steps, BOOKINGS, MARIADB_EDITS, databases.start_mariadb),
     "bookings-outage": check_start_without_database,
     "bookings-restart": check_run_at_startup,
+    "bookings-delay-loop": functools.partial(check_obstacle, BOOKINGS, DELAY_LOOP_EDITS, bills_once_per_period),
+    "bookings-timer-callback": functools.partial(check_obstacle, BOOKINGS, CALLBACK_EDITS, bills_once_per_period),
+    "bookings-identity": functools.partial(check_obstacle, BOOKINGS, IDENTITY_EDITS, seeds_roles_once),
+    "chat-fluent-migrator": functools.partial(check_obstacle, CHAT, FLUENT_MIGRATOR_EDITS, sets_up_empty_database),
+    "chat-data-source": functools.partial(check_obstacle, CHAT, DATA_SOURCE_EDITS, shares_keys_in_database),
     "chat-redis": functools.partial(check_steps, CHAT, [], databases.start_postgres),
 }
