@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Analysis.Premises;
 using Spof.Fixing.Code;
 using Spof.Reporting;
@@ -264,7 +265,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         var proof = new EditProof(progress.System.Assessment, after.Assessment);
         if (proof.FindScaledOutComponents().ToList() is [_, ..] scaledOut)
         {
-            edit = new ScaleOutCheck(after.Assessment.System).AddChecks(edit, scaledOut, progress.Steps);
+            edit = ScaleOutRemarks.Add(edit, new(after.Assessment.System), scaledOut, progress.Steps);
         }
 
         var next = new Progress(after, progress.Steps.Add(edit));
@@ -313,7 +314,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return null;
         }
 
-        var consent = needsNotesOption ? "--unsafe --notes" : "--unsafe";
+        var consent = needsNotesOption ? "--unsafe, and --notes because this is a note" : "--unsafe";
         var unsafeSteps = fix.Steps.Where(step => step.UnsafeReason is not null).DistinctBy(step => step.Summary).ToList();
         return unsafeSteps switch
         {
@@ -322,9 +323,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
                 PremisePolicy.FindRiskOfFix(finding)!.At
             ),
             [var edit] => new($"{edit.UnsafeReason} To {edit.Summary} anyway, add {consent}.", FindFirstChangedLine(edit)),
-            _ => new(
-                $"{unsafeSteps.Count} of its {fix.Steps.Length} steps are unsafe. Read them, and add {consent} to allow them."
-            ),
+            _ => new($"{unsafeSteps.Count} of its {fix.Steps.Length} steps are unsafe. To allow them, add {consent}."),
         };
     }
 

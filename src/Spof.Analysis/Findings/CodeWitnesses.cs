@@ -114,13 +114,27 @@ internal sealed class CodeWitnesses
     /// <summary>Returns false if no analyzed program references a project, so that nothing is known about its callers.</summary>
     public bool IsInProgram(string projectId) => _programsByProjectId.Contains(projectId);
 
-    /// <summary>Returns true if the call graph of another program contains the code of a finding, and that of this program does not.</summary>
-    public bool IsRunOnlyByOthers(CodeFinding finding, string programId)
+    /// <summary>
+    /// Returns whether a program runs the code of a finding in one of its libraries. Several programs often reference a library
+    /// whose setup only one of them calls. If no call graph contains the code, each program is assumed to run it.
+    /// </summary>
+    public Reachability GetReachability(CodeFinding finding, string programId)
     {
-        var callers = _programsByProjectId[finding.ProjectId]
-            .Where(program => program.ReachedCode.GetReachability(finding.Evidence[0].At) == Reachability.Reached)
-            .ToList();
-        return callers.Count > 0 && callers.TrueForAll(program => program.Id != programId);
+        var at = finding.Evidence[0].At;
+        var results = _programsByProjectId[finding.ProjectId]
+            .ToLookup(program => program.Id == programId, program => program.ReachedCode.GetReachability(at));
+        if (
+            finding.ProjectId == programId
+            || results[true].Contains(Reachability.Reached)
+            || !results[false].Contains(Reachability.Reached)
+        )
+        {
+            return Reachability.Reached;
+        }
+
+        // The default keys are reported at only one of the calls that use them.
+        var isExcluded = results[true].Distinct().ToList() is [Reachability.Unreached] && !finding.Properties.UsesDefaultKeys;
+        return isExcluded ? Reachability.Unreached : Reachability.Unknown;
     }
 
     /// <summary>Returns the verdict on a finding, or null if a call graph cannot decide its rule.</summary>

@@ -21,30 +21,26 @@ internal static class DeploymentFindingRefiner
         }
 
         var witnesses = new CodeWitnesses(system);
-        system = system with
-        {
-            ProgramDeployments = [.. system.ProgramDeployments.Select(program => RemoveWorkOfOthers(program, witnesses))],
-        };
         return system with
         {
             Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses, isTurnedOff))],
-            CodeFindings = [.. RefineFindings(system)],
+            CodeFindings = [.. RefineFindings(system, witnesses)],
             ProgramDeployments = [],
         };
     }
 
-    /// <summary>Several programs often reference the library with the migration or the scheduler, but only one of them calls it.</summary>
-    private static ProgramDeployment RemoveWorkOfOthers(ProgramDeployment program, CodeWitnesses witnesses) =>
-        program with
-        {
-            Findings = program.Findings.RemoveAll(configured =>
-                configured.Deferred.Finding is { RuleId: RuleIds.UnlockedMigration or RuleIds.InMemoryJobStore } finding
-                && witnesses.IsRunOnlyByOthers(finding, program.Projects[0].Id)
-            ),
-        };
+    /// <summary>Only findings about replicas depend on which program runs their code.</summary>
+    private static Reachability GetReachability(
+        ConfiguredFinding configured,
+        ProgramDeployment program,
+        CodeWitnesses witnesses
+    ) =>
+        configured.Deferred is { WithSeveralInstances: not null, Connection: null, Finding: var finding }
+            ? witnesses.GetReachability(finding, program.Projects[0].Id)
+            : Reachability.Reached;
 
     /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
-    private static IEnumerable<CodeFinding> RefineFindings(SystemModel system)
+    private static IEnumerable<CodeFinding> RefineFindings(SystemModel system, CodeWitnesses witnesses)
     {
         // Skip a development deployment that is analyzed only because the production one could not be read. Its settings do
         // not apply to production.
@@ -56,10 +52,13 @@ internal static class DeploymentFindingRefiner
         var programsByProjectId = programs
             .SelectMany(program => program.Projects, (program, project) => (project.Id, program))
             .ToLookup(pair => pair.Id, pair => pair.program, StringComparer.Ordinal);
-        var deferredKeys = programs
-            .SelectMany(program => program.Findings)
-            .Select(f => GetFindingKey(f.Deferred.Finding))
-            .ToHashSet();
+        var deferred = (
+            from program in programs
+            from configured in program.Findings
+            where GetReachability(configured, program, witnesses) == Reachability.Reached
+            select (Program: program, Configured: configured, Key: GetFindingKey(configured.Deferred.Finding))
+        ).ToList();
+        var deferredKeys = deferred.Select(item => item.Key).ToHashSet();
         var findingsFromCodeAlone = system
             .CodeFindings.Where(f =>
                 !deferredKeys.Contains(GetFindingKey(f)) && !IsReplicatedQueue(f, programsByProjectId[f.ProjectId])
@@ -69,13 +68,8 @@ internal static class DeploymentFindingRefiner
         // A finding is refined once for each deployed program. Keep only its worst result.
         var reported = system.CodeFindings.ToLookup(GetFindingKey);
         var refined =
-            from program in programs
-            from configured in program.Findings
-            let finding = RefineFinding(
-                configured,
-                reported[GetFindingKey(configured.Deferred.Finding)].FirstOrDefault(),
-                program
-            )
+            from item in deferred
+            let finding = RefineFinding(item.Configured, reported[item.Key].FirstOrDefault(), item.Program)
             where finding is not null
             orderby finding.IsReplicated descending, finding.Level descending
             select finding;
@@ -101,19 +95,19 @@ internal static class DeploymentFindingRefiner
             where
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }
-            select (program.Component!.Id, Blocker: premises.CreateBlocker(finding));
+            let reachability = GetReachability(configured, program, witnesses)
+            select (program.Component!.Id, Reachability: reachability, Blocker: premises.CreateBlocker(finding));
         var blockersById = blockers
-            .DistinctBy(b => (b.Id, b.Blocker.Key))
-            .ToLookup(b => b.Id, b => b.Blocker, StringComparer.Ordinal);
+            .DistinctBy(b => (b.Id, b.Reachability, b.Blocker.Key))
+            .ToLookup(b => (b.Id, b.Reachability), b => b.Blocker);
         return blockersById.Count == 0 ? target : target with { Components = [.. target.Components.Select(AddBlockers)] };
 
         Component AddBlockers(Component component) =>
-            blockersById.Contains(component.Id)
-                ? component with
-                {
-                    ScaleOutBlockers = [.. blockersById[component.Id]],
-                }
-                : component;
+            component with
+            {
+                ScaleOutBlockers = [.. component.ScaleOutBlockers, .. blockersById[(component.Id, Reachability.Reached)]],
+                PossibleScaleOutBlockers = [.. blockersById[(component.Id, Reachability.Unknown)]],
+            };
     }
 
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>

@@ -14,6 +14,24 @@ namespace Spof.Fixing.Code;
 internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile project, Func<string, string?> readText)
 {
     private const int OldestSupportedMajorVersion = 8;
+    private const string PostgresCache = "Microsoft.Extensions.Caching.Postgres";
+
+    /// <summary>The dependencies in the manifests of the packages that the fixes add.</summary>
+    private static readonly (string Package, string Id, string MinVersion, int SinceDotNet)[] PackageDependencies =
+    [
+        ("DistributedLock.Postgres", "Npgsql", "8.0.6", 8),
+        (PostgresCache, "Npgsql", "8.0.7", 8),
+        (PostgresCache, "Npgsql", "9.0.3", 9),
+        (PostgresCache, "Npgsql", "10.0.2", 10),
+        (PostgresCache, "Npgsql.EntityFrameworkCore.PostgreSQL", "8.0.0", 8),
+        (PostgresCache, "Npgsql.EntityFrameworkCore.PostgreSQL", "9.0.0", 9),
+        (PostgresCache, "Npgsql.EntityFrameworkCore.PostgreSQL", "10.0.0", 10),
+        (PostgresCache, "Microsoft.Extensions.Options", "10.0.5", 8),
+        (PostgresCache, "Microsoft.Extensions.Caching.Abstractions", "10.0.5", 8),
+        ("Microsoft.AspNetCore.DataProtection.StackExchangeRedis", "StackExchange.Redis", "2.7.27", 8),
+        ("Microsoft.AspNetCore.SignalR.StackExchangeRedis", "StackExchange.Redis", "2.7.27", 8),
+        ("Microsoft.Extensions.Caching.StackExchangeRedis", "StackExchange.Redis", "2.7.27", 8),
+    ];
 
     /// <summary>Returns the changes; none if the project has the package, or if the package does not support its framework.</summary>
     /// <param name="id">The package.</param>
@@ -48,27 +66,13 @@ internal sealed partial class PackageReferenceEditor(ScanRoot root, ProjectFile 
     [GeneratedRegex(@"<ManagePackageVersionsCentrally>\s*false", RegexOptions.IgnoreCase)]
     private static partial Regex GetCentralManagementOffRegex();
 
-    /// <summary>The versions are the dependencies in the manifests of the packages that the fixes add.</summary>
-    private bool IsDowngrade(string id, PackageReference existing)
-    {
-        NuGetVersion? required = (id, existing.Id, project.Framework.Version.Major) switch
-        {
-            ("DistributedLock.Postgres", "Npgsql", _) => new(8, 0, 6),
-            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", 8) => new(8, 0, 7),
-            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", 9) => new(9, 0, 3),
-            ("Microsoft.Extensions.Caching.Postgres", "Npgsql", _) => new(10, 0, 2),
-            ("Microsoft.Extensions.Caching.Postgres", "Npgsql.EntityFrameworkCore.PostgreSQL", var major) => new(major, 0, 0),
-            (
-                "Microsoft.Extensions.Caching.Postgres",
-                "Microsoft.Extensions.Options"
-                    or "Microsoft.Extensions.Caching.Abstractions",
-                _
-            ) => new(10, 0, 5),
-            (_, "StackExchange.Redis", _) when id.EndsWith("Redis", StringComparison.Ordinal) => new(2, 7, 27),
-            _ => null,
-        };
-        return required is not null && NuGetVersion.TryParse(existing.Version, out var used) && used < required;
-    }
+    private bool IsDowngrade(string id, PackageReference existing) =>
+        NuGetVersion.TryParse(existing.Version, out var used)
+        && PackageDependencies.Any(dependency =>
+            (dependency.Package, dependency.Id) == (id, existing.Id)
+            && dependency.SinceDotNet <= project.Framework.Version.Major
+            && used < NuGetVersion.Parse(dependency.MinVersion)
+        );
 
     private static string? InsertItem(string text, string itemType, string id, string attributes)
     {

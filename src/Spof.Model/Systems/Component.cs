@@ -201,6 +201,10 @@ public sealed record Component
     /// <summary>The code that works only with a single instance. Each item is reported when several instances run.</summary>
     public ImmutableArray<ScaleOutBlocker> ScaleOutBlockers { get; init; } = [];
 
+    /// <summary>Such code in a library, which another program runs and this one may run; empty in a result read from a file.</summary>
+    [JsonIgnore]
+    public ImmutableArray<ScaleOutBlocker> PossibleScaleOutBlockers { get; init; } = [];
+
     /// <summary>Returns how its redundancy was established, if it is known.</summary>
     public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();
 

@@ -107,11 +107,14 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
 
             WriteEdit(output, screen, part);
             WriteRemarks("checked  ", part.Steps.Select(step => step.Checked));
-            WriteRemarks("unsafe   ", part.Steps.Select(step => step.UnsafeReason));
+            WriteRemarks("unsafe   ", part.Steps.Select(step => step.UnsafeReason).Where(IsNotInRefusal));
             WriteRemarks("caveat   ", part.Steps.Select(step => step.Caution));
         }
 
-        WriteRemarks("unsafe   ", [fix.Assumption]);
+        WriteRemarks("unsafe   ", new[] { fix.Assumption }.Where(IsNotInRefusal));
+
+        bool IsNotInRefusal(string? reason) =>
+            reason is not null && fix.Refusal?.Reason.Contains(reason, StringComparison.Ordinal) != true;
 
         void WriteRemarks(string label, IEnumerable<string?> remarks)
         {
@@ -177,9 +180,9 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
 
         if (hasDetails)
         {
-            if (HasSeparateSteps(fix))
+            if (!fix.Steps.IsEmpty)
             {
-                output.WriteLine($"{Indent}These steps are not written while the fix is blocked:");
+                output.WriteLine($"{Indent}Not written while the fix is blocked:");
             }
 
             WriteSteps(output, screen, fix);

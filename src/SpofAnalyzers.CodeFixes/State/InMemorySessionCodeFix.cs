@@ -9,7 +9,7 @@ public sealed class InMemorySessionCodeFix() : SpofCodeFix(RuleIds.InMemorySessi
     private const string Definition =
         "CREATE TABLE distributed_cache (id varchar(449) PRIMARY KEY, value bytea NOT NULL, expiresattime timestamptz NOT NULL, "
         + "slidingexpirationinseconds bigint, absoluteexpiration timestamptz)";
-    private const string OtherUsersReason = "Every user of IDistributedCache then requires that server.";
+    private const string OtherUsersReason = "All code that uses IDistributedCache then requires that server.";
 
     private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
 

@@ -16,9 +16,16 @@ public sealed class JobWithoutLeaderCodeFix() : SpofCodeFix(RuleIds.JobWithoutLe
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
-        if (context.Node is not ClassDeclarationSyntax type || SharedDatabase.Find(context) is not { } database)
+        if (context.Node is not ClassDeclarationSyntax type)
         {
             return null;
+        }
+
+        if (SharedDatabase.Find(context) is not { } database)
+        {
+            return SharedDatabase.DescribeChoice(context) is { } choice
+                ? CodeEdit.Refuse($"{choice} Claim each period in one of them.")
+                : null;
         }
 
         if (type.DescendantNodes().Select(node => FindTick(node, context)).OfType<Tick>().ToList() is not [var tick])

@@ -73,7 +73,7 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
         {
             var repository = helpers.Use(CreateRepository(database), site.Statement);
             return new(
-                $"Store the Data Protection keys in the database of {database.Service.Name}",
+                $"Store the Data Protection keys in the database that {database.Service.Name} uses",
                 Insert($"{setup};", $"{repository}.AddTo({site.Services});", fallback)
             )
             {
@@ -84,7 +84,9 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
 
         if (ExistingConnections.FormatRedis(site.Statement, context) is not { } connection)
         {
-            return null;
+            return SharedDatabase.DescribeChoice(context) is { } choice
+                ? CodeEdit.Refuse($"{choice} Call PersistKeysToDbContext for one of them, and SetApplicationName.")
+                : null;
         }
 
         if (!context.HasType($"{Namespace}.StackExchangeRedisDataProtectionBuilderExtensions"))
@@ -106,8 +108,8 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
         );
         return new("Store the Data Protection keys in Redis", changes)
         {
-            UnsafeReason = null,
-            Caution = $"If Redis loses or evicts the keys, users are signed out. {Caution}",
+            UnsafeReason = "Redis must persist the keys and must not evict them. Otherwise, its restart signs users out.",
+            Caution = Caution,
         };
 
         IReadOnlyList<SourceChange> Insert(params string[] lines) =>

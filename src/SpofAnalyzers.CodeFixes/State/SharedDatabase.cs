@@ -40,7 +40,30 @@ internal sealed record SharedDatabase(ITypeSymbol Service, bool IsContext)
             return null;
         }
 
-        var registrations = context
+        var registrations = FindRegistrations(context);
+        if (FindContexts(registrations, context) is [var first, ..] contexts)
+        {
+            return contexts.Count == 1 ? new(first, IsContext: true) : null;
+        }
+
+        var dataSource = registrations.Exists(method => method.Name == "AddNpgsqlDataSource")
+            ? context.Model.Compilation.GetTypeByMetadataName("Npgsql.NpgsqlDataSource")
+            : FindServices(registrations, "System.Data.Common.DbDataSource", context).FirstOrDefault();
+        return dataSource is null ? null : new(dataSource, IsContext: false);
+    }
+
+    /// <summary>Returns a sentence that names the contexts if there is no clear choice among them; otherwise null.</summary>
+    public static string? DescribeChoice(FixContext context) =>
+        FindContexts(FindRegistrations(context), context) is { Count: > 1 } contexts
+            ? $"The program has several databases ({string.Join(", ", contexts.Select(type => type.Name))})."
+            : null;
+
+    /// <summary>Returns why an edit that adds a table is unsafe, with the statement to run.</summary>
+    public static string DescribeSchemaChange(string definition) =>
+        $"It creates a table on first use. If the program may not create tables, run this first: {definition};";
+
+    private static List<IMethodSymbol> FindRegistrations(FixContext context) =>
+        context
             .Application.Trees.SelectMany(tree =>
                 SyntaxNameIndex
                     .Get(tree, context.CancellationToken)
@@ -58,31 +81,29 @@ internal sealed record SharedDatabase(ITypeSymbol Service, bool IsContext)
             .OfType<IInvocationOperation>()
             .Select(call => call.TargetMethod)
             .ToList();
-        var contexts = DatabaseDriver.FindUsed(context).Count == 0 ? [] : FindServices(registrations, ContextType);
-        var accounts = FindServices(registrations.Where(method => method.Name == "AddEntityFrameworkStores"), ContextType);
-        if (contexts.Count > 0)
+
+    private static List<ITypeSymbol> FindContexts(List<IMethodSymbol> registrations, FixContext context)
+    {
+        if (DatabaseDriver.FindUsed(context).Count == 0)
         {
-            var candidates = accounts.Count > 0 ? accounts : contexts;
-            return candidates is [var only] ? new(only, IsContext: true) : null;
+            return [];
         }
 
-        var dataSource = registrations.Exists(method => method.Name == "AddNpgsqlDataSource")
-            ? context.Model.Compilation.GetTypeByMetadataName("Npgsql.NpgsqlDataSource")
-            : FindServices(registrations, "System.Data.Common.DbDataSource").FirstOrDefault();
-        return dataSource is null ? null : new(dataSource, IsContext: false);
-
-        List<ITypeSymbol> FindServices(IEnumerable<IMethodSymbol> methods, string baseType) =>
-            [
-                .. methods
-                    .SelectMany(method => method.TypeArguments.Take(1))
-                    .Where(type => context.Application.IsOrInherits(type, baseType))
-                    .Distinct<ITypeSymbol>(CrossCompilationSymbolComparer.Instance),
-            ];
+        var accounts = FindServices(
+            registrations.Where(method => method.Name == "AddEntityFrameworkStores"),
+            ContextType,
+            context
+        );
+        return accounts.Count == 0 ? FindServices(registrations, ContextType, context) : accounts;
     }
 
-    /// <summary>Returns why an edit that adds a table is unsafe, with the statement to run.</summary>
-    public static string DescribeSchemaChange(string definition) =>
-        $"It creates a table on first use. If the program may not create tables, run this first: {definition};";
+    private static List<ITypeSymbol> FindServices(IEnumerable<IMethodSymbol> methods, string baseType, FixContext context) =>
+        [
+            .. methods
+                .SelectMany(method => method.TypeArguments.Take(1))
+                .Where(type => context.Application.IsOrInherits(type, baseType))
+                .Distinct<ITypeSymbol>(CrossCompilationSymbolComparer.Instance),
+        ];
 
     private static bool RunsBeforeHost(SyntaxNode name, FixContext context) =>
         name.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } call

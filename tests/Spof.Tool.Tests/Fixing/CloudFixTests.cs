@@ -239,6 +239,49 @@ public sealed class CloudFixTests
     }
 
     [Fact]
+    public async Task A_count_that_environments_share_becomes_a_parameter_of_a_CloudFormation_template()
+    {
+        const string Template = """
+            AWSTemplateFormatVersion: "2010-09-09"
+            Parameters:
+              Tag:
+                Type: String
+            Resources:
+              Task:
+                Type: AWS::ECS::TaskDefinition
+                Properties:
+                  ContainerDefinitions:
+                    - Name: web
+                      Image: !Sub acme/web:${Tag}
+              Web:
+                Type: AWS::ECS::Service
+                Properties:
+                  TaskDefinition: !Ref Task
+                  DesiredCount: 1
+
+            """;
+        const string Parameters = """
+            [
+              { "ParameterKey": "Tag", "ParameterValue": "1" }
+            ]
+            """;
+        using var folder = new FixFolder(
+            ("template.yaml", Template),
+            ("parameters.prod.json", Parameters),
+            ("parameters.dev.json", Parameters)
+        );
+
+        await folder.WriteAsync("SPOF7001", "--unsafe");
+
+        Assert.Equal(["parameters.prod.json", "template.yaml"], folder.ChangedPaths);
+        Assert.Matches(
+            @"(?s)webDesiredCount:\s+Type: Number\s+Default: 1.*""Ref"": ""webDesiredCount""",
+            folder.Read("template.yaml")
+        );
+        Assert.Matches(@"""webDesiredCount"",\s+""ParameterValue"": ""2""", folder.Read("parameters.prod.json"));
+    }
+
+    [Fact]
     public async Task A_count_that_environments_share_becomes_a_parameter_of_an_ARM_template()
     {
         const string Template = """

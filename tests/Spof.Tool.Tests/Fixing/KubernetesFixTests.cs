@@ -219,7 +219,7 @@ public sealed class KubernetesFixTests
         var fixes = await folder.WriteAsync("web", "--unsafe");
 
         Assert.Equal(Fixed, folder.Read("web.yaml"));
-        Assert.EndsWith("add --unsafe --notes.", $"{fixes[^1]!["reason"]}", StringComparison.Ordinal);
+        Assert.EndsWith("add --unsafe, and --notes because this is a note.", $"{fixes[^1]!["reason"]}", StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Spof.Tool.Tests.Commands;
 using static Spof.Tool.Tests.Fixing.FixFolder;
 
 namespace Spof.Tool.Tests.Fixing;
@@ -207,6 +208,143 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
+    public async Task Keys_are_not_moved_to_one_of_several_databases()
+    {
+        const string Archive = "class Archive(DbContextOptions<Archive> options) : DbContext(options);";
+        using var folder = Create(Database + Database.Replace("Shop", "Archive") + Cookies, types: Archive);
+
+        await folder.AssertBlockedAsync("several databases (Shop, Archive)", "SPOF7001", "--unsafe");
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("class FoundByLibrary : DbContext;", "Another program uses the database setup at Data/Setup.cs:")]
+    public async Task A_migration_that_only_another_program_is_known_to_run_is_no_obstacle(string types, string? unsafeReason)
+    {
+        const string Library = """
+            using Microsoft.EntityFrameworkCore;
+            public static class Setup
+            {
+                public static void Prepare(WebApplication app) => app.Services.GetRequiredService<DbContext>().Database.Migrate();
+            }
+            """;
+        const string Reference = """<ItemGroup><ProjectReference Include="../Data/Data.csproj" /></ItemGroup></Project>""";
+        const string Route = """app.MapGet("/rows", (Shop shop) => shop.Rows.Count());""";
+        using var folder = Create(Database, Route, types);
+        var project = folder.Read("Web/Web.csproj");
+        folder
+            .Add("Data/Data.csproj", project.Replace("<PropertyGroup>", "<PropertyGroup><OutputType>Library</OutputType>"))
+            .Add("Data/Setup.cs", Library)
+            .Add("Web/Web.csproj", project.Replace("</Project>", Reference))
+            .Add("Stock/Stock.csproj", project.Replace("</Project>", Reference))
+            .Add("Stock/Program.cs", ShopFixture.WebProgram.Replace("app.Run", "Setup.Prepare(app); app.Run"))
+            .Add("stock.yaml", Deployment.Replace("web", "stock"));
+
+        var fixes = JsonNode.Parse(await folder.RunAsync("fix", "web", "--format", "json"))!["fixes"]!.AsArray();
+
+        Assert.Equal(unsafeReason is null, (bool)fixes[0]!["isSafe"]!);
+        Assert.StartsWith(unsafeReason ?? "", $"{fixes[0]!["reason"]}");
+    }
+
+    [Theory]
+    [InlineData("8.0.5", false)]
+    [InlineData("8.0.6", true)]
+    public async Task No_package_is_added_that_requires_a_later_version_of_a_referenced_one(string version, bool isAdded)
+    {
+        using var folder = Create(Database, GetShop + "shop.Database.Migrate();", packages: "Npgsql");
+        folder.Add(
+            "Web/Web.csproj",
+            folder.Read("Web/Web.csproj").Replace("\"Npgsql\" Version=\"*", $"\"Npgsql\" Version=\"{version}")
+        );
+
+        await WriteAsync(folder);
+
+        Assert.Equal(isAdded, folder.Read("Web/Web.csproj").Contains("DistributedLock.Postgres", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("nginx", true)]
+    [InlineData("traefik", false)]
+    public async Task Only_ingress_nginx_gets_the_annotation_for_affinity(string ingressClass, bool isAnnotated)
+    {
+        var ingress = $$"""
+            apiVersion: networking.k8s.io/v1
+            kind: Ingress
+            metadata:
+              name: web
+            spec:
+              ingressClassName: {{ingressClass}}
+              defaultBackend: { service: { name: web, port: { number: 80 } } }
+
+            """;
+        using var folder = CreateHub()
+            .Add("service.yaml", Service.Replace("LoadBalancer", "ClusterIP"))
+            .Add("ingress.yaml", ingress);
+
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Equal(
+            isAnnotated,
+            folder.Read("ingress.yaml").Contains("kubernetes.io/affinity: cookie", StringComparison.Ordinal)
+        );
+        Assert.Equal(!isAnnotated, $"{fix["cautions"]}".Contains("has session affinity", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Single", true)]
+    [InlineData("Multiple", false)]
+    public async Task A_container_app_gets_affinity_only_with_a_single_revision(string mode, bool isSticky)
+    {
+        var app = $$"""
+            resource web 'Microsoft.App/containerApps@2024-03-01' = {
+              name: 'web'
+              properties: {
+                configuration: {
+                  activeRevisionsMode: '{{mode}}'
+                  ingress: {
+                    external: true
+                    targetPort: 8080
+                  }
+                }
+                template: {
+                  containers: [{ name: 'web', image: 'acme/web:1' }]
+                  scale: { minReplicas: 1, maxReplicas: 1 }
+                }
+              }
+            }
+            """;
+        using var folder = CreateHub().Add("web.yaml", "").Add("service.yaml", "").Add("main.bicep", app);
+
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Equal(isSticky, folder.Read("main.bicep").Contains("affinity: 'sticky'", StringComparison.Ordinal));
+        Assert.Equal(isSticky ? null : "Session affinity requires the single revision mode.", (string?)fix["reason"]);
+    }
+
+    [Fact]
+    public async Task An_App_Service_app_gets_affinity()
+    {
+        const string App = """
+            resource "azurerm_service_plan" "plan" {
+              name         = "plan"
+              sku_name     = "S1"
+              worker_count = 1
+            }
+
+            resource "azurerm_linux_web_app" "web" {
+              name            = "web"
+              service_plan_id = azurerm_service_plan.plan.id
+            }
+
+            """;
+        using var folder = CreateHub().Add("web.yaml", "").Add("service.yaml", "").Add("main.tf", App);
+
+        await folder.WriteAsync("SPOF7001", "--unsafe");
+
+        Assert.Matches(@"(?s)worker_count = 2.*client_affinity_enabled += true", folder.Read("main.tf"));
+    }
+
+    [Fact]
     public async Task A_random_signing_key_blocks_the_replica()
     {
         const string Tokens = """
@@ -334,7 +472,7 @@ public sealed class ScaleOutTests
     [Fact]
     public async Task A_hub_gets_the_existing_Redis_as_its_backplane_and_affinity()
     {
-        using var folder = Create(Redis + "\nbuilder.Services.AddSignalR();", """app.MapHub<Chat>("/chat");""", ChatHub);
+        using var folder = CreateHub();
 
         await WriteAsync(folder, "--unsafe");
 
@@ -439,6 +577,9 @@ public sealed class ScaleOutTests
     }
 
     private static string Unwrap(string output) => string.Join(' ', output.Split().Where(word => word.Length > 0));
+
+    private static FixFolder CreateHub() =>
+        Create(Redis + "\nbuilder.Services.AddSignalR();", """app.MapHub<Chat>("/chat");""", ChatHub);
 
     private static string CreateWorker(string body) =>
         $$"""

@@ -1,10 +1,7 @@
-using Spof.Analysis.Findings;
-using Spof.Analysis.Premises;
 using Spof.Libraries;
-using Spof.Reporting;
 using Spof.Shared;
 
-namespace Spof.Fixing;
+namespace Spof.Analysis.Findings;
 
 /// <summary>Something that makes a second instance of a program harmful.</summary>
 /// <param name="Refusal">What it is, and where.</param>
@@ -26,10 +23,6 @@ internal sealed record ScaleOutObstacle(Refusal Refusal, ScaleOutBlocker? Blocke
 /// <param name="system">The system that contains the program.</param>
 internal sealed class ScaleOutCheck(SystemModel system)
 {
-    private const string CheckedText =
-        "No further state, keys, sessions, hubs, timers or startup migrations were found in the scanned code. "
-        + "Each instance has its own memory caches and rate limits.";
-
     private readonly CriticalStateFinder _state = new(system.Projects);
 
     /// <summary>Returns the state, keys and timers in the process. A note counts, but accepted or unused code does not.</summary>
@@ -39,8 +32,8 @@ internal sealed class ScaleOutCheck(SystemModel system)
         var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker)).ToList();
         var premises = new CodePremises(system);
         var stateFindings =
-            from finding in FindStateFindings(projects)
-            where !WorksOnEachInstance(finding) && !UsesSharedFiles(finding)
+            from finding in FindStateFindings(component)[Reachability.Reached]
+            where IsObstacle(finding)
             select new ScaleOutObstacle(
                 new(finding.Message, finding.Evidence.FirstOrDefault()?.At),
                 premises.CreateBlocker(finding)
@@ -69,56 +62,41 @@ internal sealed class ScaleOutCheck(SystemModel system)
             .Select(project => project.AffinityEndpoint)
             .FirstOrDefault(endpoint => endpoint is not null);
 
-    /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe if something could not be checked.</summary>
-    /// <param name="edit">The edit.</param>
-    /// <param name="components">The components that it gives a second instance.</param>
-    /// <param name="earlierSteps">The edits that prepare them.</param>
-    public ProposedEdit AddChecks(ProposedEdit edit, List<Component> components, ImmutableArray<ProposedEdit> earlierSteps)
-    {
-        List<string?> reasons = [edit.UnsafeReason];
-        if (edit.RaisesMaximum && ChangesCommentedLine(edit))
-        {
-            reasons.Add("A comment may explain why it has at most one replica.");
-        }
-
-        // The old code has no pending migration, so it can run twice until the lock is deployed.
-        if (earlierSteps.Any(step => step.RemovedBlocker is { Kind: not ScaleOutBlockerKind.Migration }))
-        {
-            reasons.Add("Deploy the code with one instance first, and raise the count afterwards.");
-        }
-
-        reasons.AddRange(components.SelectMany(component => DescribeUnchecked(component, earlierSteps)));
-        var reason = string.Join(' ', reasons.OfType<string>().Distinct());
-        return edit with
-        {
-            UnsafeReason = reason.Length == 0 ? null : reason,
-            Checked = components.Exists(component => !component.Projects.IsEmpty) ? CheckedText : null,
-        };
-    }
-
-    private IEnumerable<CodeFinding> FindStateFindings(CodeProject[] projects)
+    /// <summary>Returns the findings about state in the code of a component, by whether it runs that code.</summary>
+    private ILookup<Reachability, CodeFinding> FindStateFindings(Component component)
     {
         var witnesses = new CodeWitnesses(system);
-        return from finding in system.CodeFindings
+        var projects = _state.GetProjects(component);
+        var findings =
+            from finding in system.CodeFindings
             where CodePremises.IsAboutState(finding) && projects.Any(project => project.Id == finding.ProjectId)
-            where
-                finding is { Stated: null, Properties.IsInUnusedClass: false }
-                && witnesses.Find(finding) is not { IsRefuted: true }
+            where finding is { Stated: null, Properties.IsInUnusedClass: false }
+            where witnesses.Find(finding) is not { IsRefuted: true }
             select finding;
+        return findings.ToLookup(finding =>
+            component
+                .Projects.Select(programId => witnesses.GetReachability(finding, programId))
+                .MaxBy(result => (result == Reachability.Reached, result == Reachability.Unknown))
+        );
     }
+
+    private static bool IsObstacle(CodeFinding finding) => !WorksOnEachInstance(finding) && !UsesSharedFiles(finding);
 
     /// <summary>Instances can share files and keys on a volume, but not a database file.</summary>
     private static bool UsesSharedFiles(CodeFinding finding) =>
         finding is { IsOnSharedVolume: true, RuleId: RuleIds.LocalFileStorage or RuleIds.LocalDataProtectionKeys };
 
-    private IEnumerable<string> DescribeUnchecked(Component component, ImmutableArray<ProposedEdit> earlierSteps)
+    /// <summary>Returns, in sentences, what may make a second instance harmful although no obstacle is known.</summary>
+    /// <param name="component">The component.</param>
+    /// <param name="removed">The obstacles that edits have removed.</param>
+    /// <param name="hasAffinity">True if an edit has enabled session affinity.</param>
+    public IEnumerable<string> DescribeUnchecked(Component component, List<ScaleOutBlocker> removed, bool hasAffinity)
     {
         if (component is { Projects.IsEmpty: true, Kind: ComponentKind.Workload })
         {
             yield return $"The code of '{component.Name}' was not scanned. Check that it keeps no state, keys or timers in the process, and does not migrate at startup.";
         }
 
-        var removed = earlierSteps.Select(step => step.RemovedBlocker).OfType<ScaleOutBlocker>().ToList();
         var projects = _state.GetProjects(component);
         foreach (var program in projects.Where(project => component.Projects.Contains(project.Id)))
         {
@@ -138,13 +116,20 @@ internal sealed class ScaleOutCheck(SystemModel system)
             }
         }
 
-        if (FindStateFindings(projects).FirstOrDefault(UsesSharedFiles) is { } files)
+        var possible = FindStateFindings(component)[Reachability.Unknown]
+            .Where(IsObstacle)
+            .Select(new CodePremises(system).CreateBlocker);
+        foreach (var blocker in component.PossibleScaleOutBlockers.UnionBy(possible, blocker => blocker.Key))
+        {
+            yield return $"Another program uses {blocker.Name} at {blocker.At}. Check that '{component.Name}' does not.";
+        }
+
+        if (FindStateFindings(component)[Reachability.Reached].FirstOrDefault(UsesSharedFiles) is { } files)
         {
             yield return $"Check that the files of {files.Evidence[0].At} are on the shared volume.";
         }
 
-        // Affinity is the only earlier step in a manifest.
-        if (earlierSteps.All(step => step.ChangesCode) && FindAffinityEndpoint(component) is { } hub)
+        if (!hasAffinity && FindAffinityEndpoint(component) is { } hub)
         {
             yield return $"Check that the load balancer has session affinity, which {hub.At} requires.";
         }
@@ -213,19 +198,6 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 .SelectMany(deployed => deployed.Entries)
                 .DistinctBy(entry => entry.Name),
         ];
-
-    private static bool ChangesCommentedLine(ProposedEdit edit) =>
-        edit.Changes.Any(change => TextHunk.FromChange(change).Exists(hunk => IsCommented(hunk, change.Before)));
-
-    /// <summary>Returns true if a changed line ends with a comment, or follows a line that is a comment.</summary>
-    private static bool IsCommented(TextHunk hunk, string text)
-    {
-        var previousLine = text.Split('\n').ElementAtOrDefault(hunk.Line - 2)?.TrimStart();
-        return previousLine is ['#', ..] or ['/', '/', ..]
-            || hunk.Removed.Any(line =>
-                line.Contains(" #", StringComparison.Ordinal) || line.Contains(" //", StringComparison.Ordinal)
-            );
-    }
 
     /// <summary>Returns true for a cache without sessions, a work queue or Blazor circuits. Each instance can have its own.</summary>
     private static bool WorksOnEachInstance(CodeFinding finding) =>
