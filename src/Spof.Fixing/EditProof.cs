@@ -94,6 +94,11 @@ internal sealed class EditProof(Assessment before, Assessment after)
             return new("The edited files cannot be read.");
         }
 
+        if (ListWorkloadNames(before).Except(ListWorkloadNames(after)).FirstOrDefault() is { } lost)
+        {
+            return new($"The edit cannot be confirmed, because the scan would no longer find '{lost}'. Make it by hand.");
+        }
+
         var scaledOut = FindScaledOutComponents().ToList();
         var scaleOut = new ScaleOutCheck(after.System);
         foreach (var component in scaledOut)
@@ -142,6 +147,13 @@ internal sealed class EditProof(Assessment before, Assessment after)
     }
 
     /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
+    /// <summary>The findings of a workload also disappear if an edit breaks its declaration.</summary>
+    private static IEnumerable<string> ListWorkloadNames(Assessment assessment) =>
+        from target in assessment.System.Targets
+        from component in target.Components
+        where component is { Kind: ComponentKind.Workload, IsExternal: false }
+        select component.Name;
+
     private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
         assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment));
 

@@ -92,7 +92,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             return lines.Replace(line, existing.Index, existing.Length, option).ToString();
         }
 
-        if (GetSettingRegex().Match(lines[line]).Groups["value"] is not { Success: true } value)
+        if (GetSettingRegex().Match(lines[line]).Groups["value"] is not { Success: true } value || !value.Value.Contains('='))
         {
             return null;
         }
