@@ -314,7 +314,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return null;
         }
 
-        var consent = needsNotesOption ? "--unsafe, and --notes because this is a note" : "--unsafe";
+        var consent = (needsNotesOption, options.AllowsUnsafe) switch
+        {
+            (true, true) => "--notes",
+            (true, false) => "--unsafe, and --notes because this is a note",
+            _ => "--unsafe",
+        };
         var unsafeSteps = fix.Steps.Where(step => step.UnsafeReason is not null).DistinctBy(step => step.Summary).ToList();
         return unsafeSteps switch
         {

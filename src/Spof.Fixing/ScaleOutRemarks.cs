@@ -7,7 +7,7 @@ namespace Spof.Fixing;
 internal static class ScaleOutRemarks
 {
     private const string CheckedText =
-        "No further state, keys, sessions, hubs, timers or startup migrations were found in the scanned code. "
+        "The scanned code was searched for state, keys, sessions, hubs, timers and startup migrations. "
         + "Each instance has its own memory caches and rate limits.";
 
     /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe if something could not be checked.</summary>

@@ -122,5 +122,5 @@ internal static class DeploymentAssumptions
         select component.Name;
 
     private static bool IsInDevelopment(ContainerDeclaration container) =>
-        new EffectiveConfiguration([], container, null).Environment.Equals("Development", StringComparison.OrdinalIgnoreCase);
+        new EffectiveConfiguration([], container, null).IsDevelopment;
 }

@@ -120,9 +120,11 @@ internal sealed class CodeWitnesses
     /// </summary>
     public Reachability GetReachability(CodeFinding finding, string programId)
     {
-        var at = finding.Evidence[0].At;
-        var results = _programsByProjectId[finding.ProjectId]
-            .ToLookup(program => program.Id == programId, program => program.ReachedCode.GetReachability(at));
+        var results = (
+            from program in _programsByProjectId[finding.ProjectId]
+            from statement in GetStatements(finding.Evidence, RuleIds.IsStateRule(finding.RuleId))
+            select (IsOwn: program.Id == programId, Result: program.ReachedCode.GetReachability(statement))
+        ).ToLookup(item => item.IsOwn, item => item.Result);
         if (
             finding.ProjectId == programId
             || results[true].Contains(Reachability.Reached)

@@ -100,13 +100,18 @@ internal static class DeploymentFindingRefiner
         var blockersById = blockers
             .DistinctBy(b => (b.Id, b.Reachability, b.Blocker.Key))
             .ToLookup(b => (b.Id, b.Reachability), b => b.Blocker);
-        return blockersById.Count == 0 ? target : target with { Components = [.. target.Components.Select(AddBlockers)] };
+        var idsInDevelopment = system
+            .ProgramDeployments.Where(program => program.Target.Id == target.Id && program.IsInDevelopment)
+            .Select(program => program.Component?.Id)
+            .ToHashSet();
+        return target with { Components = [.. target.Components.Select(AddBlockers)] };
 
         Component AddBlockers(Component component) =>
             component with
             {
                 ScaleOutBlockers = [.. component.ScaleOutBlockers, .. blockersById[(component.Id, Reachability.Reached)]],
                 PossibleScaleOutBlockers = [.. blockersById[(component.Id, Reachability.Unknown)]],
+                IsInDevelopment = idsInDevelopment.Contains(component.Id),
             };
     }
 
@@ -277,7 +282,12 @@ internal static class DeploymentFindingRefiner
     private static string GetFullPath(string path)
     {
         var segments = path.Split('/', '\\').Where(segment => segment is not ("" or "."));
-        return path is ['/' or '~', ..] ? path : "/app/" + string.Join('/', segments);
+        return path switch
+        {
+            ['/', ..] => path,
+            ['~', ..] => string.Join('/', segments),
+            _ => "/app/" + string.Join('/', segments),
+        };
     }
 
     /// <summary>Returns true if a volume that all peer instances share may contain the path.</summary>

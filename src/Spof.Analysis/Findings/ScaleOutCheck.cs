@@ -80,6 +80,17 @@ internal sealed class ScaleOutCheck(SystemModel system)
         );
     }
 
+    /// <summary>Returns true for a gap in a project file or a source file of the projects, such as a reference to an F# project.</summary>
+    private static bool HidesCode(Gap gap, CodeProject[] projects) =>
+        gap is { Kind: not GapKind.Note, Subject: GapSubject.Input or GapSubject.ProjectStatement, At.Path: var path }
+        && projects.Any(project =>
+            path == project.Path
+            || (
+                Path.GetExtension(path) is ".cs" or ".razor"
+                && path.StartsWith(project.Path[..(project.Path.LastIndexOf('/') + 1)], StringComparison.Ordinal)
+            )
+        );
+
     private static bool IsObstacle(CodeFinding finding) => !WorksOnEachInstance(finding) && !UsesSharedFiles(finding);
 
     /// <summary>Instances can share files and keys on a volume, but not a database file.</summary>
@@ -114,6 +125,16 @@ internal sealed class ScaleOutCheck(SystemModel system)
             {
                 yield return $"The code of {Phrases.FormatList(missing, maxShown: 2)} was not read. Restore the packages to check it.";
             }
+        }
+
+        if (component.IsInDevelopment)
+        {
+            yield return $"'{component.Name}' runs in the Development environment. Check the code that runs only there, which was not analyzed.";
+        }
+
+        if (system.Gaps.FirstOrDefault(gap => HidesCode(gap, projects)) is { } unread)
+        {
+            yield return $"Check the code that the scan did not read ({unread.At}): {unread.Reason}";
         }
 
         var possible = FindStateFindings(component)[Reachability.Unknown]

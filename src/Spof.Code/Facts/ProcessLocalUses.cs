@@ -16,24 +16,39 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
     /// <summary>More than one use of a kind is kept, because a program may not run all code of a library.</summary>
     private const int MaxUsesOfKind = 8;
 
-    private static readonly string[] FileWriteMethods = ["WriteAll*", "AppendAll*", "Create", "CreateText", "OpenWrite"];
+    private static readonly string[] FileWriteMethods = ["Write*", "Append*", "Create*", "Open", "OpenWrite", "Save*"];
 
     private readonly UnusedClassFinder _unusedClasses = new(context, trees, cancellationToken) { SearchesAllProjects = true };
 
     /// <summary>Returns the uses, each with a noun phrase that describes it.</summary>
     public List<(string Description, Location Location)> Find() =>
         [
-            .. Describe("a lock around a write", FindLocks().Where(IsBesideStoreWrite)),
+            .. Describe("a lock around a write", FindSyntax<LockStatementSyntax>("lock").Where(IsAroundStoreWrite)),
             .. Describe("a timer", FindTimers()),
-            .. Describe("a write after startup", FindCalls("Register").Where(WritesWhenStarted).Select(call => call.Syntax)),
+            .. Describe("a write outside requests", FindDetachedWork().Where(MayWriteToStore).Select(work => work.Syntax)),
             .. Describe("a local file", FindFileWrites().Where(write => !IsTemporary(write))),
             .. Describe("a database file", FindEmbeddedDatabases()),
-            .. Describe("a counter", FindCalls("Increment").Where(IsCounterRead).Select(call => call.Syntax)),
-            .. Describe("an event", FindSyntax<EventFieldDeclarationSyntax>("event").Where(IsProcessWide)),
+            .. Describe("a marker in a memory cache", FindCacheMarkers()),
+            .. Describe("a setting that it changes", FindChangedSettings()),
+            .. Describe("memory that requests share", new SharedMemoryFinder(context, trees, cancellationToken).Find()),
         ];
 
-    private static bool IsCounterRead(IInvocationOperation call) =>
-        call is { TargetMethod.ContainingType.Name: nameof(Interlocked), Parent: not IExpressionStatementOperation };
+    /// <summary>Returns true for a lookup that needs no value, as to detect a repeated request.</summary>
+    private static bool ChecksForMarker(IInvocationOperation call) =>
+        call.GetReceiver()?.UnwrapConversions().Type?.Name is "IMemoryCache" or "MemoryCache"
+        && call.Arguments.Any(argument => argument.Value is IDiscardOperation);
+
+    private static bool WritesFile(IInvocationOperation call) =>
+        call.TargetMethod switch
+        {
+            { ContainingType.Name: nameof(FileInfo) } => true,
+            { ContainingType.Name: nameof(Directory) } or { DeclaringSyntaxReferences.IsEmpty: false } => false,
+            var method => method.Parameters.Any(parameter =>
+                parameter
+                    is { Type.SpecialType: SpecialType.System_String, Name: "path" or "fileName" or "filename" or "filePath" }
+            ),
+        }
+        && $"{call.Arguments.FindArgument("mode")?.Syntax}" != "FileMode.Open";
 
     private static bool IsStoreWrite(IOperation operation) =>
         operation is IInvocationOperation call && StoreWrites.IsPersistenceCall(call);
@@ -51,15 +66,7 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             .Take(MaxUsesOfKind)
             .Select(use => (description, use.GetLocation()));
 
-    private IEnumerable<SyntaxNode> FindLocks() =>
-        FindCalls("Wait", "WaitAsync")
-            .Where(call => call.TargetMethod.ContainingType.Name == nameof(SemaphoreSlim))
-            .Select(call => call.Syntax)
-            .Concat(FindSyntax<LockStatementSyntax>("lock"));
-
-    private bool IsBesideStoreWrite(SyntaxNode use) =>
-        GetOperation(use) is { } operation
-        && (operation as ILockOperation ?? operation.GetEnclosingFunction()).Descendants().Any(IsStoreWrite);
+    private bool IsAroundStoreWrite(SyntaxNode use) => GetOperation(use)?.Descendants().Any(IsStoreWrite) == true;
 
     /// <summary>Omits the timers of hosted services, which are entry points, and of components, which belong to one client.</summary>
     private IEnumerable<SyntaxNode> FindTimers() =>
@@ -69,20 +76,53 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
         where !context.IsOrInherits(owner, "Microsoft.AspNetCore.Components.ComponentBase")
         select creation.Syntax;
 
-    private bool WritesWhenStarted(IInvocationOperation call) =>
-        call.Instance is IPropertyReferenceOperation { Property.Name: "ApplicationStarted" }
-        && Callees
-            .Get(context)
-            .Search([call], Callees.GetCalls, cancellationToken)
-            .Any(body => body.Descendants().Any(IsStoreWrite)) != false;
+    /// <summary>Returns the code that runs when the host has started or stops, or in a task that startup code begins.</summary>
+    private IEnumerable<IOperation> FindDetachedWork()
+    {
+        var callbacks = FindInFiles("Register", index => index.GetCalls("Register"))
+            .OfType<IInvocationOperation>()
+            .Where(call =>
+                call.Instance is IPropertyReferenceOperation { Property.ContainingType.Name: "IHostApplicationLifetime" }
+            );
+        var tasks = FindInFiles("Task", index => index.GetCalls("Run").Where(call => $"{call.Expression}" == "Task.Run"))
+            .OfType<IOperation>()
+            .Where(call => CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup);
+        var stops = FindSyntax<MethodDeclarationSyntax>("StopAsync").Where(method => method.Identifier.ValueText == "StopAsync");
+        return callbacks.Concat(tasks).Concat(stops.Select(GetOperation).OfType<IOperation>());
+    }
+
+    private bool MayWriteToStore(IOperation work) =>
+        Callees.Get(context).Search([work], Callees.GetCalls, cancellationToken).Any(body => body.Descendants().Any(IsStoreWrite))
+        != false;
+
+    private IEnumerable<SyntaxNode> FindCacheMarkers() =>
+        FindInFiles("IMemoryCache", index => index.GetCalls("TryGetValue"))
+            .OfType<IInvocationOperation>()
+            .Where(ChecksForMarker)
+            .Select(call => call.Syntax);
+
+    private IEnumerable<SyntaxNode> FindChangedSettings() =>
+        from assignment in FindSyntax<AssignmentExpressionSyntax>("IConfiguration")
+        where assignment.Left is ElementAccessExpressionSyntax
+        let operation = GetOperation(assignment) as IAssignmentOperation
+        where operation?.Target is IPropertyReferenceOperation { Property.ContainingType.Name: "IConfiguration" }
+        where CodePhase.GetPhase(operation, context, cancellationToken) != UsePhase.Startup
+        select assignment;
 
     private IEnumerable<SyntaxNode> FindFileWrites()
     {
         var streams = FindCreations("FileStream")
             .Where(stream => $"{stream.Arguments.FindArgument("mode")?.Syntax}" is not ("" or "FileMode.Open"));
-        var calls = FindInFiles("File", index => index.FindMatchingCalls(FileWriteMethods))
+        var calls = FindFiles("File")
+            .Union(FindFiles("FileInfo"))
+            .Union(FindFiles("Path"))
+            .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).FindMatchingCalls(FileWriteMethods))
+            .Where(call =>
+                call.ArgumentList.Arguments.Count > 0 || SyntaxNameIndex.GetSimpleName(call) is "Create" or "OpenWrite"
+            )
+            .Select(GetOperation)
             .OfType<IInvocationOperation>()
-            .Where(call => context.IsType(call.TargetMethod.ContainingType, "System.IO.File"));
+            .Where(WritesFile);
         return calls.Concat<IOperation>(streams).Select(write => write.Syntax);
     }
 
@@ -92,23 +132,6 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
         from tree in FindFiles(name)
         from creation in SyntaxNameIndex.Get(tree, cancellationToken).GetObjectCreations(name)
         select creation;
-
-    private bool IsProcessWide(EventFieldDeclarationSyntax declaration)
-    {
-        if (declaration.Modifiers.Any(modifier => modifier.ValueText == "static"))
-        {
-            return true;
-        }
-
-        return declaration.Parent is ClassDeclarationSyntax type
-            && CallSearch
-                .FindMentions(type.Identifier.ValueText, context, cancellationToken)
-                .Select(mention => mention.FirstAncestorOrSelf<InvocationExpressionSyntax>())
-                .Any(call => call is not null && SyntaxNameIndex.GetSimpleName(call) is "AddSingleton" or "TryAddSingleton");
-    }
-
-    private IEnumerable<IInvocationOperation> FindCalls(params string[] names) =>
-        names.SelectMany(name => FindInFiles(name, index => index.GetCalls(name))).OfType<IInvocationOperation>();
 
     private IEnumerable<IObjectCreationOperation> FindCreations(params string[] typeNames) =>
         typeNames

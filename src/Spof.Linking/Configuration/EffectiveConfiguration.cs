@@ -69,6 +69,8 @@ internal sealed class EffectiveConfiguration
 
     public string Environment { get; }
 
+    public bool IsDevelopment => Environment.Equals("Development", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>True if the deployment passes variables whose names are unknown, so that any key can have a value.</summary>
     public bool HasUnknownSources { get; init; }
 

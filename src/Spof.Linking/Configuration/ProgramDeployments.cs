@@ -27,6 +27,7 @@ internal static class ProgramDeployments
                     Component = component,
                     Projects = program.Projects,
                     AllWorkloads = workloads,
+                    IsInDevelopment = program.Configuration.IsDevelopment,
                     Alternatives =
                     [
                         .. incoming

@@ -19,6 +19,9 @@ public sealed record ProgramDeployment
     /// <summary>The components behind the same proxy or name as this one.</summary>
     public required ImmutableArray<Component> Alternatives { get; init; }
 
+    /// <summary>True if the environment of the container is Development, whose code is not analyzed.</summary>
+    public bool IsInDevelopment { get; init; }
+
     /// <summary>The findings in the projects that depend on the deployment.</summary>
     public required ImmutableArray<ConfiguredFinding> Findings { get; init; }
 }

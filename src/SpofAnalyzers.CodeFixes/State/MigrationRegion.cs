@@ -84,10 +84,28 @@ internal sealed class MigrationRegion(IOperation site, FixContext context)
             return "No query under the lock decides whether the seeding is still needed, so both instances may seed.";
         }
 
+        if (locked.Exists(statement => Reaches(statement, ChangesExistingRows)))
+        {
+            return "The setup also changes existing rows at each start. Check that this is harmless while another instance runs.";
+        }
+
         return FindOtherStartupWrite() is { } write
             ? $"The write at {FixContext.FormatLocation(write.Syntax)} also runs at each start. Check that it is harmless while another instance starts or runs."
             : null;
     }
+
+    /// <summary>Returns true for a removal, or an assignment to a loaded entity, that a later save writes.</summary>
+    private static bool ChangesExistingRows(IOperation operation) =>
+        operation switch
+        {
+            IInvocationOperation { TargetMethod: var method } => method.ContainingType.IsInNamespace(
+                SharedDatabase.EntityFramework
+            ) && MethodNameVerbs.StartsWithWord(method.Name, ["Remove", "Update"]),
+            IAssignmentOperation { Target: IPropertyReferenceOperation { Instance: ILocalReferenceOperation entity } } =>
+                entity.Type is { DeclaringSyntaxReferences.IsEmpty: false }
+                    && LocalWrites.GetSingleValue(entity)?.UnwrapConversions() is not IObjectCreationOperation,
+            _ => false,
+        };
 
     private static bool ChecksForRows(IOperation operation) =>
         StoreReads.IsRead(operation)

@@ -69,7 +69,7 @@ public sealed class KubernetesFixTests
             output,
             StringComparison.Ordinal
         );
-        Assert.Contains("checked  No further state", output, StringComparison.Ordinal);
+        Assert.Contains("checked  The scanned code was searched", output, StringComparison.Ordinal);
         Assert.Contains("1 fix, 0 blocked, 0 manual. Nothing was written.", output, StringComparison.Ordinal);
         Assert.Empty(folder.ChangedPaths);
     }
@@ -219,7 +219,7 @@ public sealed class KubernetesFixTests
         var fixes = await folder.WriteAsync("web", "--unsafe");
 
         Assert.Equal(Fixed, folder.Read("web.yaml"));
-        Assert.EndsWith("add --unsafe, and --notes because this is a note.", $"{fixes[^1]!["reason"]}", StringComparison.Ordinal);
+        Assert.EndsWith("add --notes.", $"{fixes[^1]!["reason"]}", StringComparison.Ordinal);
     }
 
     [Theory]

@@ -101,6 +101,10 @@ public sealed class ScaleOutTests
         "var isNew = !shop.Database.CanConnect(); shop.Database.Migrate(); if (isNew) { shop.Rows.Add(new(1)); shop.SaveChanges(); }",
         "both instances may seed"
     )]
+    [InlineData(
+        "shop.Database.Migrate(); if (!shop.Rows.Any()) shop.Rows.Add(new(1)); shop.Rows.RemoveRange(shop.Rows.Skip(1)); shop.SaveChanges();",
+        "also changes existing rows"
+    )]
     public async Task A_lock_that_may_not_cover_the_work_at_startup_is_unsafe(string setup, string reason)
     {
         using var folder = Create(Database, GetShop + setup);
@@ -114,14 +118,31 @@ public sealed class ScaleOutTests
     [InlineData("using Timer timer = new(_ => Console.Beep(), null, 0, 1000);", "a timer")]
     [InlineData(
         "app.Lifetime.ApplicationStarted.Register(() => app.Services.GetService<Shop>()!.SaveChanges());",
-        "a write after startup"
+        "a write outside requests"
     )]
     [InlineData("app.Lifetime.ApplicationStarted.Register(() => Console.Beep());", null)]
     [InlineData("""app.MapPost("/a", (string id) => File.WriteAllText("/exports/" + id, "a"));""", "a local file")]
     [InlineData("""app.MapPost("/a", (string id) => { File.WriteAllText(id, "a"); File.Delete(id); });""", null)]
-    [InlineData("""app.MapPost("/a", (int[] last) => Interlocked.Increment(ref last[0]));""", "a counter")]
+    [InlineData("""app.MapPost("/a", (string id) => new FileInfo(id).Open(FileMode.Append).Dispose());""", "a local file")]
+    [InlineData("""app.MapGet("/a", (string id) => new FileInfo(id).Open(FileMode.Open));""", null)]
+    [InlineData(
+        """app.MapPost("/a", (string id) => new System.Xml.Linq.XDocument().Save(Path.Join("a", id)));""",
+        "a local file"
+    )]
+    [InlineData(
+        "app.Lifetime.ApplicationStopping.Register(() => app.Services.GetService<Shop>()!.SaveChanges());",
+        "a write outside requests"
+    )]
+    [InlineData("_ = Task.Run(() => app.Services.GetService<Shop>()!.SaveChanges());", "a write outside requests")]
+    [InlineData("""app.MapPost("/a", (IConfiguration settings) => settings["Closed"] = "yes");""", "a setting that it changes")]
+    [InlineData("""((IConfiguration)app.Configuration)["Closed"] = "no";""", null)]
+    [InlineData(
+        """app.MapPost("/a", (string id, Microsoft.Extensions.Caching.Memory.IMemoryCache seen) => seen.TryGetValue(id, out _));""",
+        "a marker in a memory cache"
+    )]
+    [InlineData("""var gate = new SemaphoreSlim(1); app.MapPost("/a", () => gate.WaitAsync());""", "memory that requests share")]
     [InlineData("_ = new LiteDB.LiteDatabase(args[0]);", "a database file")]
-    [InlineData("""var hits = 0; app.MapPost("/a", () => { Interlocked.Increment(ref hits); });""", null)]
+    [InlineData("""var hits = 0; app.MapPost("/a", () => { Interlocked.Increment(ref hits); });""", "memory that requests share")]
     public async Task Code_that_may_rely_on_being_the_only_process_makes_the_replica_unsafe(string code, string? expected)
     {
         using var folder = Create(Database, code);
@@ -133,14 +154,22 @@ public sealed class ScaleOutTests
     }
 
     [Theory]
-    [InlineData("AddSingleton", false)]
-    [InlineData("AddScoped", true)]
-    public async Task An_event_of_a_singleton_makes_the_replica_unsafe(string registration, bool isSafe)
+    [InlineData("AddSingleton", "public event Action? Changed;", false)]
+    [InlineData("AddScoped", "public event Action? Changed;", true)]
+    [InlineData("AddSingleton", "readonly ManualResetEventSlim _open = new();", false)]
+    [InlineData("AddSingleton", "readonly Unrestored.AsyncLock _gate = new();", false)]
+    [InlineData("AddSingleton", "public Lazy<Task> Ready { get; } = new(() => Task.Delay(1));", false)]
+    [InlineData(
+        "AddSingleton",
+        "readonly System.Security.Cryptography.RSA _key = System.Security.Cryptography.RSA.Create();",
+        false
+    )]
+    [InlineData("AddSingleton", "bool _isClosed; public bool Toggle() => _isClosed = !_isClosed;", false)]
+    [InlineData("AddSingleton", """readonly HttpClient _http = new(); readonly Lazy<string> _name = new(() => "a");""", true)]
+    [InlineData("AddSingleton", "readonly List<int> _sizes = [1]; public int Get() => _sizes[0];", true)]
+    public async Task A_singleton_that_can_change_makes_the_replica_unsafe(string registration, string members, bool isSafe)
     {
-        using var folder = Create(
-            $"builder.Services.{registration}<News>();",
-            types: "class News { public event Action? Changed; }"
-        );
+        using var folder = Create($"builder.Services.{registration}<News>();", types: $$"""class News { {{members}} }""");
 
         Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
     }
@@ -189,6 +218,39 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
+    public async Task The_lock_of_a_migration_does_not_hide_the_timer_after_it()
+    {
+        const string Migration =
+            "var setup = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>();\nsetup.Database.Migrate();";
+        var body = $"{Migration}\nwhile (true) {{ try {{ {Bill} }} catch {{ }} await Task.Delay(5000, stop); }}";
+        using var folder = Create(Database + Worker, types: CreateWorker(body));
+
+        var output = Unwrap(await folder.RunAsync("fix", "web", "--unsafe"));
+
+        Assert.Matches("under a database lock.*run Billing once per period", output);
+    }
+
+    [Fact]
+    public async Task A_connection_option_is_never_added_to_a_line_without_a_connection_string()
+    {
+        const string Listen = """
+            var connection = new Npgsql.NpgsqlConnection(settings.GetConnectionString("Shop"));
+            connection.Open();
+            connection.Notification += (_, _) => Console.Beep();
+            new Npgsql.NpgsqlCommand("LISTEN orders", connection).ExecuteNonQuery();
+            while (true) await connection.WaitAsync(stop);
+            """;
+        using var folder = Create(
+                Database + Worker,
+                types: CreateWorker(Listen).Replace("IServiceScopeFactory scopes", "IConfiguration settings")
+            )
+            .Add("Web/appsettings.json", """{ "ConnectionStrings": { "Shop": "Host=postgres.internal" } }""");
+
+        Assert.NotEmpty(await folder.WriteAsync("SPOF7024", "--notes"));
+        Assert.DoesNotContain("web.yaml", folder.ChangedPaths);
+    }
+
+    [Fact]
     public async Task A_timer_without_a_fixed_period_blocks_the_replica()
     {
         var loop = $"while (true) {{ {Bill} await Task.Delay(DateTime.Today.AddDays(1) - DateTime.Now, stop); }}";
@@ -205,6 +267,39 @@ public sealed class ScaleOutTests
         using var folder = Create(Database + Cookies, Route);
 
         await folder.AssertBlockedAsync("Copy the key files to a shared store", "SPOF7001", "--unsafe");
+    }
+
+    [Theory]
+    [InlineData("Development", false)]
+    [InlineData("Production", true)]
+    public async Task A_replica_in_the_Development_environment_is_unsafe(string environment, bool isSafe)
+    {
+        using var folder = Create(Database, GetShop + "if (app.Environment.IsDevelopment()) shop.Database.Migrate();")
+            .Add("web.yaml", $"{Deployment}          env: [{{ name: ASPNETCORE_ENVIRONMENT, value: {environment} }}]\n");
+
+        Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
+    }
+
+    [Fact]
+    public async Task A_reference_to_a_project_that_was_not_read_makes_the_replica_unsafe()
+    {
+        const string Reference = """<ItemGroup><ProjectReference Include="../Index/Index.fsproj" /></ItemGroup></Project>""";
+        using var folder = Create("").Add("Index/Index.fsproj", """<Project Sdk="Microsoft.NET.Sdk" />""");
+        folder.Add("Web/Web.csproj", folder.Read("Web/Web.csproj").Replace("</Project>", Reference));
+
+        await folder.AssertBlockedAsync("'Index/Index.fsproj' is not a C# project", "SPOF7001");
+    }
+
+    [Theory]
+    [InlineData("/home/app/photos", "Check that the files of Web/Program.cs:")]
+    [InlineData("/app/photos", "would not share the local files")]
+    public async Task Uploads_in_the_home_folder_need_a_volume_there(string mount, string expected)
+    {
+        const string Route =
+            """app.MapPost("/photos", (IFormFile photo) => photo.CopyTo(File.Create(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile) + "/photos/" + photo.FileName)));""";
+        using var folder = AddSharedVolume(Create("", Route), mount);
+
+        await folder.AssertBlockedAsync(expected, "SPOF7001");
     }
 
     [Fact]
@@ -430,13 +525,7 @@ public sealed class ScaleOutTests
     {
         const string Route =
             """app.MapPost("/photos", (IFormFile photo) => { using var file = File.Create(Path.Combine(app.Environment.ContentRootPath, "files", photo.FileName)); photo.CopyTo(file); });""";
-        const string Claim =
-            "{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: files }, spec: { accessModes: [ReadWriteMany] } }";
-        var volume = $$"""
-                      volumeMounts: [{ name: data, mountPath: {{mount}} }]
-                  volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]
-            """;
-        using var folder = Create("", Route).Add("web.yaml", Deployment + volume).Add("claim.yaml", Claim);
+        using var folder = AddSharedVolume(Create("", Route), mount);
 
         await folder.AssertBlockedAsync(expected, "SPOF7001");
     }
@@ -577,6 +666,17 @@ public sealed class ScaleOutTests
     }
 
     private static string Unwrap(string output) => string.Join(' ', output.Split().Where(word => word.Length > 0));
+
+    private static FixFolder AddSharedVolume(FixFolder folder, string mount)
+    {
+        const string Claim =
+            "{ apiVersion: v1, kind: PersistentVolumeClaim, metadata: { name: files }, spec: { accessModes: [ReadWriteMany] } }";
+        var volume = $$"""
+                      volumeMounts: [{ name: data, mountPath: {{mount}} }]
+                  volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]
+            """;
+        return folder.Add("web.yaml", Deployment + volume).Add("claim.yaml", Claim);
+    }
 
     private static FixFolder CreateHub() =>
         Create(Redis + "\nbuilder.Services.AddSignalR();", """app.MapHub<Chat>("/chat");""", ChatHub);

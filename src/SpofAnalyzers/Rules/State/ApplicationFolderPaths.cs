@@ -1,6 +1,6 @@
 namespace SpofAnalyzers.Rules;
 
-/// <summary>Recognizes paths under the application's own folder.</summary>
+/// <summary>Recognizes paths under the application's own folder, or under the home folder of its user.</summary>
 internal static class ApplicationFolderPaths
 {
     /// <summary>The words that identify temporary files and folders, which are safe to lose.</summary>
@@ -41,6 +41,7 @@ internal static class ApplicationFolderPaths
             } when IsDeclaredInMetadata(property) => property.Name,
             IInvocationOperation { TargetMethod: { Name: "GetCurrentDirectory", ContainingType.Name: "Directory" } method } =>
                 method.Name,
+            var segment when FindHomeFolder(segment) is { } folder => folder,
             { ConstantValue: { HasValue: true, Value: string text } } => DurableFolderNames.FirstOrDefault(k =>
                 StartsWithFolder(text, k)
             ),
@@ -73,7 +74,24 @@ internal static class ApplicationFolderPaths
     private static string? GetConstantSegmentText(IOperation segment) =>
         segment is IPropertyReferenceOperation { Property.Name: "WebRootPath" }
             ? "wwwroot"
-            : segment.ConstantValue.Value as string;
+            : FindHomeFolder(segment) ?? segment.ConstantValue.Value as string;
+
+    /// <summary>Returns the Linux path of a folder of the user that runs the process; null for any other value.</summary>
+    private static string? FindHomeFolder(IOperation segment) =>
+        segment
+            is IInvocationOperation
+            {
+                TargetMethod: { Name: nameof(Environment.GetFolderPath), ContainingType.Name: nameof(Environment) },
+                Arguments: [{ Value: IFieldReferenceOperation folder }, ..]
+            }
+            ? folder.Field.Name switch
+            {
+                "UserProfile" => "~",
+                "ApplicationData" => "~/.config",
+                "LocalApplicationData" => "~/.local/share",
+                _ => null,
+            }
+            : null;
 
     private static bool IsTemporaryPathSegment(IOperation segment)
     {

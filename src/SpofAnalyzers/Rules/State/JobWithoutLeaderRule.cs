@@ -83,7 +83,8 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
             .OfType<IOperation>()
             .ToArray();
 
-        var search = Callees.Get(context).Search(declaredBodies, Callees.GetCalls, cancellationToken);
+        var released = declaredBodies.SelectMany(FindReleasedHandles).ToList();
+        var search = Callees.Get(context).Search(declaredBodies, GetCalls, cancellationToken);
         var reachableBodies = search.GetNodes().ToArray();
         var calls = reachableBodies.SelectMany(b => b.Descendants()).OfType<IInvocationOperation>().ToArray();
         var write = Array.Find(calls, SendsMessage) ?? Array.Find(calls, WritesToSharedStore);
@@ -93,8 +94,10 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         }
 
         var mayTakeLock =
-            reachableBodies.Any(b => MentionsLockOrLease(b.Syntax))
-            || type.DeclaringSyntaxReferences.Any(r => MentionsLockOrLease(CodeAccessLog.ReadSyntax(r, cancellationToken)));
+            reachableBodies.Any(b => MentionsLockOrLease(b.Syntax, released))
+            || type.DeclaringSyntaxReferences.Any(r =>
+                MentionsLockOrLease(CodeAccessLog.ReadSyntax(r, cancellationToken), released)
+            );
         var operations = reachableBodies.SelectMany(body => body.Descendants()).ToList();
         var claimsRow =
             operations.Exists(operation => operation.ConstantValue.Value is string sql && StoreReads.IsConditionalInsert(sql))
@@ -111,7 +114,20 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
             .WithAdditionalLocations(write.GetNameLocation())
             .WithProperty(FindingKeys.DependencyKind, "lock");
         return DuplicatesWork(calls) ? finding.WithMultiReplicaImpact("each runs the job") : finding;
+
+        IEnumerable<IInvocationOperation> GetCalls(IOperation body) =>
+            Callees.GetCalls(body).Where(call => !released.Exists(statement => statement.Contains(call.Syntax)));
     }
+
+    /// <summary>Returns the statements that take and release a handle before the loop starts, as for the lock of a migration.</summary>
+    private static IEnumerable<SyntaxNode> FindReleasedHandles(IOperation body) =>
+        from call in body.Descendants().OfType<IInvocationOperation>()
+        where call.TargetMethod.Name is "Dispose" or "DisposeAsync" && !call.IsInLoop()
+        where body.Syntax.DescendantNodes().Any(node => node.SpanStart > call.Syntax.SpanStart && IsDelayInLoop(node))
+        from variable in body.Descendants().OfType<IVariableDeclaratorOperation>()
+        where SymbolEqualityComparer.Default.Equals(variable.Symbol, (call.Instance as ILocalReferenceOperation)?.Local)
+        from statement in new[] { variable.Syntax, call.Syntax }
+        select statement;
 
     /// <summary>Returns true for a lock that is released before the next tick. Two instances then ran 20 times in 10 periods.</summary>
     private static bool IsLockOfOneTick(IOperation operation) =>
@@ -178,8 +194,8 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
     private static bool WritesToSharedStore(IInvocationOperation call) =>
         StoreWrites.IsPersistenceCall(call) && call.TargetMethod.ContainingType?.IsInNamespace("System") != true;
 
-    private static bool MentionsLockOrLease(SyntaxNode code) =>
-        code.DescendantTokens()
+    private static bool MentionsLockOrLease(SyntaxNode code, List<SyntaxNode> ignored) =>
+        code.DescendantTokens(node => !ignored.Contains(node))
             .Any(token => token.Text.Length > 3 && LockOrLeaseWords.Any(word => ContainsLockWord(token.Text, word)));
 
     /// <summary>
