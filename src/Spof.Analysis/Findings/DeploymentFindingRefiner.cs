@@ -100,10 +100,9 @@ internal static class DeploymentFindingRefiner
         var blockersById = blockers
             .DistinctBy(b => (b.Id, b.Reachability, b.Blocker.Key))
             .ToLookup(b => (b.Id, b.Reachability), b => b.Blocker);
-        var idsInDevelopment = system
-            .ProgramDeployments.Where(program => program.Target.Id == target.Id && program.IsInDevelopment)
-            .Select(program => program.Component?.Id)
-            .ToHashSet();
+        var programsById = system
+            .ProgramDeployments.Where(program => program.Target.Id == target.Id)
+            .ToLookup(program => program.Component?.Id);
         return target with { Components = [.. target.Components.Select(AddBlockers)] };
 
         Component AddBlockers(Component component) =>
@@ -111,8 +110,21 @@ internal static class DeploymentFindingRefiner
             {
                 ScaleOutBlockers = [.. component.ScaleOutBlockers, .. blockersById[(component.Id, Reachability.Reached)]],
                 PossibleScaleOutBlockers = [.. blockersById[(component.Id, Reachability.Unknown)]],
-                IsInDevelopment = idsInDevelopment.Contains(component.Id),
+                UncheckedParts = [.. programsById[component.Id].SelectMany(DescribeUncheckedParts)],
             };
+    }
+
+    private static IEnumerable<string> DescribeUncheckedParts(ProgramDeployment program)
+    {
+        if (program.IsInDevelopment)
+        {
+            yield return $"'{program.Workload.Name}' runs in the Development environment. Check the code that runs only there, which was not analyzed.";
+        }
+
+        if (program.Workload.Containers.Where(c => !c.IsInitContainer).Select(c => c.Name).ToArray() is [_, _, ..] names)
+        {
+            yield return $"Each instance has its own containers {Phrases.FormatAll(names)}. Check that none of them holds data or repeats work.";
+        }
     }
 
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>

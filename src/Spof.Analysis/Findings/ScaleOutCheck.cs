@@ -127,9 +127,9 @@ internal sealed class ScaleOutCheck(SystemModel system)
             }
         }
 
-        if (component.IsInDevelopment)
+        foreach (var part in component.UncheckedParts)
         {
-            yield return $"'{component.Name}' runs in the Development environment. Check the code that runs only there, which was not analyzed.";
+            yield return part;
         }
 
         if (system.Gaps.FirstOrDefault(gap => HidesCode(gap, projects)) is { } unread)

@@ -18,6 +18,20 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
 
     private static readonly string[] FileWriteMethods = ["Write*", "Append*", "Create*", "Open", "OpenWrite", "Save*"];
 
+    /// <summary>The words of the files that may write one. Binding the calls of all others would slow the scan.</summary>
+    private static readonly string[] FileWords = ["File", "FileInfo", "Path", "Save", "SaveAs", "SaveAsync", "ZipFile"];
+
+    private static readonly string[] SendingVerbs = ["Post", "Put", "Patch", "Delete"];
+
+    /// <summary>The members of .NET whose effect ends at the process.</summary>
+    private static readonly (string Name, string Description)[] LocalFeatures =
+    [
+        ("AddConcurrencyLimiter", "a limit on concurrency"),
+        ("CookieContainer", "the cookies of another service"),
+        ("EvictByTagAsync", "a cache that it invalidates"),
+        ("Process", "a child process"),
+    ];
+
     private readonly UnusedClassFinder _unusedClasses = new(context, trees, cancellationToken) { SearchesAllProjects = true };
 
     /// <summary>Returns the uses, each with a noun phrase that describes it.</summary>
@@ -25,18 +39,22 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
         [
             .. Describe("a lock around a write", FindSyntax<LockStatementSyntax>("lock").Where(IsAroundStoreWrite)),
             .. Describe("a timer", FindTimers()),
-            .. Describe("a write outside requests", FindDetachedWork().Where(MayWriteToStore).Select(work => work.Syntax)),
+            .. Describe("a write outside requests", FindDetachedWork().Where(MayWrite).Select(work => work.Syntax)),
             .. Describe("a local file", FindFileWrites().Where(write => !IsTemporary(write))),
             .. Describe("a database file", FindEmbeddedDatabases()),
-            .. Describe("a marker in a memory cache", FindCacheMarkers()),
+            .. Describe(
+                "a memory cache that does more than save a read",
+                FindCacheCalls().Where(IsMoreThanReadThrough).Select(call => call.Syntax)
+            ),
+            .. LocalFeatures.SelectMany(feature => Describe(feature.Description, FindFeature(feature.Name))),
             .. Describe("a setting that it changes", FindChangedSettings()),
             .. Describe("memory that requests share", new SharedMemoryFinder(context, trees, cancellationToken).Find()),
         ];
 
-    /// <summary>Returns true for a lookup that needs no value, as to detect a repeated request.</summary>
-    private static bool ChecksForMarker(IInvocationOperation call) =>
-        call.GetReceiver()?.UnwrapConversions().Type?.Name is "IMemoryCache" or "MemoryCache"
-        && call.Arguments.Any(argument => argument.Value is IDiscardOperation);
+    private static bool SendsChange(IOperation operation) =>
+        operation is IInvocationOperation call
+        && call.GetReceiver()?.UnwrapConversions().Type?.Name == nameof(HttpClient)
+        && MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, SendingVerbs);
 
     private static bool WritesFile(IInvocationOperation call) =>
         call.TargetMethod switch
@@ -44,8 +62,11 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             { ContainingType.Name: nameof(FileInfo) } => true,
             { ContainingType.Name: nameof(Directory) } or { DeclaringSyntaxReferences.IsEmpty: false } => false,
             var method => method.Parameters.Any(parameter =>
-                parameter
-                    is { Type.SpecialType: SpecialType.System_String, Name: "path" or "fileName" or "filename" or "filePath" }
+                parameter.Type.SpecialType == SpecialType.System_String
+                && (
+                    parameter.Name is "path" or "filePath"
+                    || parameter.Name.EndsWith("fileName", StringComparison.OrdinalIgnoreCase)
+                )
             ),
         }
         && $"{call.Arguments.FindArgument("mode")?.Syntax}" != "FileMode.Open";
@@ -91,15 +112,33 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
         return callbacks.Concat(tasks).Concat(stops.Select(GetOperation).OfType<IOperation>());
     }
 
-    private bool MayWriteToStore(IOperation work) =>
-        Callees.Get(context).Search([work], Callees.GetCalls, cancellationToken).Any(body => body.Descendants().Any(IsStoreWrite))
-        != false;
+    private bool MayWrite(IOperation work) =>
+        Callees
+            .Get(context)
+            .Search([work], Callees.GetCalls, cancellationToken)
+            .Any(body => body.Descendants().Any(step => IsStoreWrite(step) || SendsChange(step))) != false;
 
-    private IEnumerable<SyntaxNode> FindCacheMarkers() =>
-        FindInFiles("IMemoryCache", index => index.GetCalls("TryGetValue"))
+    private IEnumerable<IInvocationOperation> FindCacheCalls() =>
+        FindInFiles("IMemoryCache", index => index.FindMatchingCalls("TryGetValue", "GetOrCreate*", "Remove"))
             .OfType<IInvocationOperation>()
-            .Where(ChecksForMarker)
-            .Select(call => call.Syntax);
+            .Where(call => call.GetReceiver()?.UnwrapConversions().Type?.Name == "IMemoryCache");
+
+    /// <summary>Returns true for an invalidation, and for an entry that only prevents a repetition, as of a payment.</summary>
+    private bool IsMoreThanReadThrough(IInvocationOperation call) =>
+        call.TargetMethod.Name switch
+        {
+            "TryGetValue" => call.Arguments.Any(argument => argument.Value is IDiscardOperation),
+            "Remove" => true,
+            _ => MayWrite(call),
+        };
+
+    private IEnumerable<SyntaxNode> FindFeature(string name) =>
+        from tree in FindFiles(name)
+        from use in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
+        where use.GetLastToken().GetNextToken().GetNextToken().ValueText != "GetCurrentProcess"
+        let symbol = context.GetSemanticModel(tree).GetSymbolInfo(use, cancellationToken).Symbol
+        where symbol is { DeclaringSyntaxReferences.IsEmpty: true }
+        select use;
 
     private IEnumerable<SyntaxNode> FindChangedSettings() =>
         from assignment in FindSyntax<AssignmentExpressionSyntax>("IConfiguration")
@@ -113,9 +152,9 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
     {
         var streams = FindCreations("FileStream")
             .Where(stream => $"{stream.Arguments.FindArgument("mode")?.Syntax}" is not ("" or "FileMode.Open"));
-        var calls = FindFiles("File")
-            .Union(FindFiles("FileInfo"))
-            .Union(FindFiles("Path"))
+        var calls = FileWords
+            .SelectMany(FindFiles)
+            .Distinct()
             .SelectMany(tree => SyntaxNameIndex.Get(tree, cancellationToken).FindMatchingCalls(FileWriteMethods))
             .Where(call =>
                 call.ArgumentList.Arguments.Count > 0 || SyntaxNameIndex.GetSimpleName(call) is "Create" or "OpenWrite"

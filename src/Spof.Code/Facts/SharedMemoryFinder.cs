@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using Spof.Code.Packages;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Rules;
 using SpofAnalyzers.Search;
 using SpofAnalyzers.State;
 
@@ -105,8 +106,12 @@ internal sealed class SharedMemoryFinder(
 
     private IEnumerable<Location> FindChangedMemory(INamedTypeSymbol type) =>
         from memory in new LongLivedMemoryFinder(type, context, cancellationToken).FindAll()
-        where !memory.CanExpire && (MayHaveState(memory.Type) || IsChanged(memory))
+        where !memory.CanExpire && (MayHaveState(memory.Type) || (IsChanged(memory) && !IsReported(type, memory)))
         select memory.Location;
+
+    /// <summary>Reported state is an obstacle, unless the user denies that.</summary>
+    private bool IsReported(INamedTypeSymbol owner, LongLivedMemory memory) =>
+        CriticalStateRule.FindEvidence(owner, memory, context, cancellationToken) is not null;
 
     /// <summary>Each instance can have its own cache, unless a refresh passes the old value on, as for a rotating token.</summary>
     private bool IsChanged(LongLivedMemory memory)

@@ -205,9 +205,9 @@ public sealed record Component
     [JsonIgnore]
     public ImmutableArray<ScaleOutBlocker> PossibleScaleOutBlockers { get; init; } = [];
 
-    /// <summary>True if a program runs in the Development environment; false in a result read from a file.</summary>
+    /// <summary>What its deployment runs without the scan seeing the code, in sentences; empty in a result read from a file.</summary>
     [JsonIgnore]
-    public bool IsInDevelopment { get; init; }
+    public ImmutableArray<string> UncheckedParts { get; init; } = [];
 
     /// <summary>Returns how its redundancy was established, if it is known.</summary>
     public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();

@@ -137,10 +137,28 @@ public sealed class ScaleOutTests
     [InlineData("""app.MapPost("/a", (IConfiguration settings) => settings["Closed"] = "yes");""", "a setting that it changes")]
     [InlineData("""((IConfiguration)app.Configuration)["Closed"] = "no";""", null)]
     [InlineData(
-        """app.MapPost("/a", (string id, Microsoft.Extensions.Caching.Memory.IMemoryCache seen) => seen.TryGetValue(id, out _));""",
-        "a marker in a memory cache"
+        """app.MapPost("/a", (string id, IMemoryCache seen) => seen.TryGetValue(id, out _));""",
+        "a memory cache that does more than save a read"
     )]
     [InlineData("""var gate = new SemaphoreSlim(1); app.MapPost("/a", () => gate.WaitAsync());""", "memory that requests share")]
+    [InlineData(
+        """app.MapPost("/a", (string id, IMemoryCache paid, HttpClient http) => paid.GetOrCreate(id, _ => http.PostAsync(id, null)));""",
+        "a memory cache that does more than save a read"
+    )]
+    [InlineData(
+        """app.MapGet("/a", (string id, IMemoryCache cache, HttpClient http) => cache.GetOrCreate(id, _ => http.GetAsync(id)));""",
+        null
+    )]
+    [InlineData("""app.MapPost("/a", () => System.Diagnostics.Process.Start("convert").Id);""", "a child process")]
+    [InlineData("""app.MapGet("/a", () => System.Diagnostics.Process.GetCurrentProcess().Id);""", null)]
+    [InlineData(
+        """app.MapPost("/a", (string id) => System.IO.Compression.ZipFile.CreateFromDirectory("a", id));""",
+        "a local file"
+    )]
+    [InlineData(
+        """app.Lifetime.ApplicationStopping.Register(() => new HttpClient().DeleteAsync("/hook").Wait());""",
+        "a write outside requests"
+    )]
     [InlineData("_ = new LiteDB.LiteDatabase(args[0]);", "a database file")]
     [InlineData("""var hits = 0; app.MapPost("/a", () => { Interlocked.Increment(ref hits); });""", "memory that requests share")]
     public async Task Code_that_may_rely_on_being_the_only_process_makes_the_replica_unsafe(string code, string? expected)
@@ -278,6 +296,14 @@ public sealed class ScaleOutTests
             .Add("web.yaml", $"{Deployment}          env: [{{ name: ASPNETCORE_ENVIRONMENT, value: {environment} }}]\n");
 
         Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
+    }
+
+    [Fact]
+    public async Task A_sidecar_makes_the_replica_unsafe()
+    {
+        using var folder = Create("").Add("web.yaml", Deployment + "        - { name: carts, image: 'redis:7' }\n");
+
+        await folder.AssertBlockedAsync("its own containers web and carts", "SPOF7001");
     }
 
     [Fact]
@@ -711,6 +737,7 @@ public sealed class ScaleOutTests
             using Microsoft.AspNetCore.DataProtection;
             using Microsoft.AspNetCore.SignalR;
             using Microsoft.EntityFrameworkCore;
+            using Microsoft.Extensions.Caching.Memory;
             var builder = WebApplication.CreateBuilder(args);
             {{services}}
             var app = builder.Build();
