@@ -244,6 +244,22 @@ def check_start_without_database(tool, folder):
             yield is_working and seconds < SIGN_IN_SECONDS, f"start and sign-in {name} the fix: {seconds:.0f} s"
 
 
+def check_loss_of_keys(tool, folder):
+    """Runs the caveat of the keys in Redis: if it returns empty, a restart of all instances restores the sign-in."""
+    _, version = build_before_and_after(CHAT, [], tool, folder)
+    with Pair() as pair:
+        databases.start_postgres(pair), databases.start_redis(pair)
+        for name in INSTANCES:
+            pair.start(version.build, [name])
+        guest = sign_in(pair, "a")
+        port = re.search(r":(\d+)", pair.settings["ConnectionStrings__Redis"])[1]
+        run_command(["redis-cli", "-p", port, "flushall"], pair.folder)
+        yield is_signed_in(guest, "b"), "running instances keep users signed in"
+        for name in INSTANCES:
+            pair.start(version.build, [name])
+        yield not is_signed_in(guest, "b") and is_signed_in(sign_in(pair, "a"), "b"), "after a restart, users must and can sign in again"
+
+
 def check_run_at_startup(tool, folder):
     """An hourly job that also runs at startup must run once if both instances start, and again after a later restart."""
     for version, expected in zip(build_before_and_after(BOOKINGS, STARTUP_RUN_EDITS, tool, folder), ([2, 3], [1, 2])):
@@ -271,5 +287,6 @@ SCENARIOS = {
     "bookings-identity": functools.partial(check_obstacle, BOOKINGS, IDENTITY_EDITS, seeds_roles_once),
     "chat-fluent-migrator": functools.partial(check_obstacle, CHAT, FLUENT_MIGRATOR_EDITS, sets_up_empty_database),
     "chat-data-source": functools.partial(check_obstacle, CHAT, DATA_SOURCE_EDITS, shares_keys_in_database),
+    "chat-lost-keys": check_loss_of_keys,
     "chat-redis": functools.partial(check_steps, CHAT, [], databases.start_postgres),
 }

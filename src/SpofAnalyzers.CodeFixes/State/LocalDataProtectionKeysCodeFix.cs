@@ -108,8 +108,9 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
         );
         return new("Store the Data Protection keys in Redis", changes)
         {
-            UnsafeReason = "Redis must persist the keys and must not evict them. Otherwise, its restart signs users out.",
-            Caution = Caution,
+            UnsafeReason = null,
+            Caution =
+                $"Redis must persist the keys. If it loses them, restart all instances; users must sign in again. {Caution}",
         };
 
         IReadOnlyList<SourceChange> Insert(params string[] lines) =>

@@ -13,7 +13,7 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     [Fact]
     public async Task The_keys_are_stored_in_the_Redis_that_the_program_uses()
     {
-        var code = await Create(Redis).AssertUnsafeAsync("Redis must persist");
+        var code = await Create(Redis).FixAllAsync();
 
         Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", code, StringComparison.Ordinal);
         Assert.Contains("""SetApplicationName("Host0")""", code, StringComparison.Ordinal);
@@ -34,10 +34,7 @@ public sealed class LocalDataProtectionKeysCodeFixTests
             .AddLibrary(Library)
             .AddHost("services.AddRazorPages();\nbuilder.AddFeeds();" + Redis);
 
-        Assert.Contains(
-            """Connect(builder.Configuration.GetConnectionString("Carts")!""",
-            await solution.AssertUnsafeAsync("Redis must persist")
-        );
+        Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", await solution.FixAllAsync());
     }
 
     [Fact]
@@ -47,7 +44,7 @@ public sealed class LocalDataProtectionKeysCodeFixTests
             $"if (args is [])\n{{\nservices.AddRazorPages();\n{Redis}\n}}"
         );
 
-        Assert.Contains("PersistKeysToStackExchangeRedis", await solution.AssertUnsafeAsync("Redis must persist"));
+        Assert.Contains("PersistKeysToStackExchangeRedis", await solution.FixAllAsync());
     }
 
     [Fact]
