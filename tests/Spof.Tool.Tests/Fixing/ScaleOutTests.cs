@@ -16,6 +16,8 @@ public sealed class ScaleOutTests
     private const string Worker = "builder.Services.AddHostedService<Billing>();";
     private const string ChatHub = """class Chat : Hub { public Task Say() => Clients.All.SendAsync("said"); }""";
     private const string GetShop = "var shop = app.Services.CreateScope().ServiceProvider.GetRequiredService<Shop>();\n";
+    private const string HomeUpload =
+        """app.MapPost("/photos", (IFormFile photo) => photo.CopyTo(File.Create(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile) + "/photos/" + photo.FileName)));""";
     private const string Bill =
         "var shop = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>(); shop.Rows.Add(new(1)); shop.SaveChanges();";
 
@@ -321,11 +323,22 @@ public sealed class ScaleOutTests
     [InlineData("/app/photos", "would not share the local files")]
     public async Task Uploads_in_the_home_folder_need_a_volume_there(string mount, string expected)
     {
-        const string Route =
-            """app.MapPost("/photos", (IFormFile photo) => photo.CopyTo(File.Create(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile) + "/photos/" + photo.FileName)));""";
-        using var folder = AddSharedVolume(Create("", Route), mount);
+        using var folder = AddSharedVolume(Create("", HomeUpload), mount);
 
         await folder.AssertBlockedAsync(expected, "SPOF7001");
+    }
+
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public async Task Uploads_in_the_home_folder_are_a_warning_only_with_replicas(int replicas, bool isWarning)
+    {
+        using var folder = Create("", HomeUpload).Add("web.yaml", Deployment.Replace("replicas: 1", $"replicas: {replicas}"));
+
+        var findings = JsonNode.Parse(await folder.RunAsync("scan", "-o", "json=-"))!["findings"]!.AsArray();
+
+        var finding = Assert.Single(findings, other => $"{other!["ruleId"]}" == "SPOF4011");
+        Assert.Equal(isWarning, $"{finding!["level"]}" == "warning");
     }
 
     [Fact]

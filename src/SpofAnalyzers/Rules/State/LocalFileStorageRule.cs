@@ -101,6 +101,7 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
 
         return CreateFinding(operation.GetNameLocation(), FixText, apiName, root)
             .WithProperty(FindingKeys.DependencyKind, "localDisk")
+            .WithCaveat("a program that uses its home folder often runs on one machine", root is ['~', ..])
             .WithMultiReplicaImpact(
                 "each sees only its own files",
                 path: ApplicationFolderPaths.GetRelativePath(path, context, cancellationToken)
