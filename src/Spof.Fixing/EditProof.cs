@@ -146,7 +146,6 @@ internal sealed class EditProof(Assessment before, Assessment after)
             : null;
     }
 
-    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
     /// <summary>The findings of a workload also disappear if an edit breaks its declaration.</summary>
     private static IEnumerable<string> ListWorkloadNames(Assessment assessment) =>
         from target in assessment.System.Targets
@@ -154,6 +153,7 @@ internal sealed class EditProof(Assessment before, Assessment after)
         where component is { Kind: ComponentKind.Workload, IsExternal: false }
         select component.Name;
 
+    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
     private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
         assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment));
 
