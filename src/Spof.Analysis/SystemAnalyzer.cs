@@ -72,6 +72,7 @@ public static class SystemAnalyzer
         var findings = ranked.Findings;
         TargetAssessment[] targetAssessments = [.. targets.Select(t => AttachAdvice(t, system, findings, options, cancellation))];
         var premises = ranked.AnalyzedFindings.SelectMany(finding => PremiseFinder.List(ranked, finding));
+        var contradictions = new Contradictions(ranked);
         return ranked with
         {
             System = system with
@@ -79,7 +80,10 @@ public static class SystemAnalyzer
                 Remarks = system.Remarks.AddRange(system.Repositories.IsEmpty ? answers.DescribeUnused(premises) : []),
             },
             Targets = [.. targetAssessments],
-            Findings = [.. findings.Select(f => Messages.Complete(AttachAdvice(f, targetAssessments)))],
+            Findings =
+            [
+                .. findings.Select(f => Messages.Complete(AttachAdvice(f, targetAssessments))).Select(contradictions.Add),
+            ],
         };
     }
 

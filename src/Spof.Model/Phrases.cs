@@ -24,6 +24,10 @@ public static class Phrases
     public static string FormatAll(string[] names) =>
         names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} and {last}" : string.Concat(names);
 
+    /// <summary>Returns "a, b and c", or "a, b and 3 more" when there are more than <paramref name="maxShown"/> names.</summary>
+    public static string FormatAll(string[] names, int maxShown) =>
+        names.Length <= maxShown ? FormatAll(names) : FormatList(names, maxShown);
+
     /// <summary>Returns alternatives as "a, b or c".</summary>
     public static string FormatChoice(string[] names) =>
         names is [_, .., var last] ? $"{string.Join(", ", names[..^1])} or {last}" : string.Concat(names);

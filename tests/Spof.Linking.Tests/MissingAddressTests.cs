@@ -105,7 +105,7 @@ public sealed class MissingAddressTests
 
         var target = TestModels.Link(TestModels.CreateCluster([TestModels.CreateWorkload("orders")]), orders);
 
-        Assert.True(GetServer(target) is { Name: "API (Tax:Url)", IsUndeclared: true, Instances.IsUnknown: true });
+        Assert.True(GetServer(target) is { Name: "Tax:Url", IsUndeclared: true, Instances.IsUnknown: true });
     }
 
     [Fact]

@@ -3,8 +3,9 @@ import itertools
 import re
 
 SCREEN_WIDTH = 100
-MAX_LINES = 25
-HEADINGS = ("Users lose", "Why", "Fix")
+MAX_BLOCKS = 10
+MAX_STATUS_LINES = 3
+NOT_A_NAME = r"^API \(|typeof\(|nameof\(|\$\{|\*\*\*"
 CALL_SITE_OR_ID = r"\.(cs|razor|cshtml):\d|^(code|k8s|tf|arm|compose|aspire|host|domain|undeclared):"
 
 
@@ -13,7 +14,7 @@ def find_violations(document, screen):
     if "failureModes" not in document:
         return []
     rows = document["failureModes"]["rows"]
-    return [*_check_names(rows), *_check_order(document, rows), *_check_first_fix(document, rows), *_check_layout(screen.splitlines())]
+    return [*_check_names(rows), *_check_order(document, rows), *_check_blocks(document, screen)]
 
 
 def _get_fingerprints(row):
@@ -33,10 +34,6 @@ def _is_proven(row):
     return "certain" in loss or loss["blocksRestart"] or loss["kind"] in ("signIn", "state")
 
 
-def _is_limited(row):
-    return row["status"] == "accepted" or row["loss"]["kind"] in ("failover", "state")
-
-
 def _check_names(rows):
     seen = set()
     for row in rows:
@@ -45,6 +42,8 @@ def _check_names(rows):
             yield f"'{row['name']}' has two rows"
         if re.search(CALL_SITE_OR_ID, row["name"]):
             yield f"'{row['name']}' is a call site or an ID"
+        if re.search(NOT_A_NAME, row["name"]):
+            yield f"'{row['name']}' is not a name that its owner uses"
         seen |= keys
 
 
@@ -72,31 +71,23 @@ def _count_lost(row):
     return row["loss"]["certain"]["routes"] + row["loss"]["certain"]["jobs"]
 
 
-def _check_first_fix(document, rows):
-    fingerprint = document["failureModes"].get("fixFirst")
-    if fingerprint is None:
-        return
-    row = next(row for row in rows if fingerprint in _get_fingerprints(row))
-    finding = next(item for item in document["findings"] if item["fingerprint"] == fingerprint)
-    if finding["verdict"] != "certain" or not _is_proven(row):
-        yield "the first fix is not certain"
-    if "spof" in finding["fix"].partition(". ")[0]:
-        yield "the first fix does not change the system"
-    outages = [other for other in rows if _is_risk(other) and _is_proven(other) and not _is_limited(other)]
-    if any(other["loss"]["share"] > 2 * row["loss"]["share"] for other in outages):
-        yield "a much greater loss than that of the first fix is open"
+def _check_blocks(document, screen):
+    paragraphs = screen.strip().split("\n\n")
+    blocks = [text for text in paragraphs if text.startswith(("✖ ", "! "))]
+    if len(blocks) > MAX_BLOCKS:
+        yield f"the screen has {len(blocks)} blocks"
+    for block in blocks:
+        if not re.search(r"^  \S.*:\d+", block, re.M) or not re.search(r"^  Fix", block, re.M):
+            yield f"a block has no line or no fix: {block.splitlines()[0]}"
 
+    is_open = lambda item: item["level"] in ("warning", "error") and item["targetRole"] == "analyzed" and "acceptance" not in item
+    missing = {item["ruleId"] for item in filter(is_open, document["findings"])} - set(re.findall(r"SPOF\d{4}", "".join(blocks)))
+    if missing and len(blocks) < MAX_BLOCKS:
+        yield f"no block describes {', '.join(sorted(missing))}"
 
-def _check_layout(lines):
-    if len(lines) > MAX_LINES:
-        yield f"the screen has {len(lines)} lines"
-    if len(lines) > 1 and (len(lines[0]) > SCREEN_WIDTH or not lines[1].startswith(("Serves users:", "Analyzed:"))):
-        yield "the headline does not fit one line"
-
-    table = list(itertools.takewhile(bool, itertools.dropwhile(lambda line: not line.startswith("  If this fails"), lines)))
-    starts = {table[0].find(heading) for heading in HEADINGS} if table else set()
-    for line in table:
-        if any(gap.end() not in starts for gap in re.finditer(r"(?<=\S) {2,}|^ {5,}", line)):
-            yield f"a cell is outside its column: {line}"
-        if re.search(r"\bspof ", line):
-            yield f"a fix is a command of the tool: {line}"
+    status = [] if paragraphs[-1].startswith(("✖ ", "! ", "? ")) else paragraphs[-1].splitlines()
+    if len(status) > MAX_STATUS_LINES:
+        yield f"{len(status)} lines are about the scan"
+    for line in screen.splitlines():
+        if len(line) > SCREEN_WIDTH and " " in line.strip() and not line.startswith(("gate: ", "'spof")):
+            yield f"a line is wider than the screen: {line}"

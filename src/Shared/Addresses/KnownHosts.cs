@@ -18,7 +18,7 @@ internal static class KnownHosts
         (
             "identity",
             """
-            login.microsoftonline.com b2clogin.com graph.microsoft.com auth0.com okta.com accounts.google.com oauth2.googleapis.com
+            login.microsoftonline.com b2clogin.com auth0.com okta.com accounts.google.com oauth2.googleapis.com
             appleid.apple.com
             """
         ),
@@ -46,6 +46,7 @@ internal static class KnownHosts
             maps.googleapis.com atlas.microsoft.com api.mapbox.com nominatim.openstreetmap.org api.ipify.org ipinfo.io
             """
         ),
+        ("directory", "graph.microsoft.com"),
         ("source", "github.com raw.githubusercontent.com gitlab.com"),
         ("chat", "slack.com hooks.slack.com discord.com webhook.office.com api.telegram.org"),
         (

@@ -14,8 +14,20 @@ internal static class DiagnosticMessageFormatter
     private const int MaxListedNames = 2;
 
     /// <summary>Fills in a message format and omits sentences as <see cref="Shorten"/> does.</summary>
-    public static string Format(string format, IEnumerable<string> arguments) =>
-        Shorten(string.Format(CultureInfo.InvariantCulture, format, arguments.ToArray<object>()));
+    public static string Format(string format, IEnumerable<string> arguments) => Shorten(FormatInFull(format, arguments));
+
+    /// <summary>Fills in a message format, and returns the problem and the consequence in any length.</summary>
+    public static string FormatStatement(string format, IEnumerable<string> arguments)
+    {
+        var sentences = SplitIntoSentences(FormatInFull(format, arguments));
+        return string.Join(" ", sentences.Take(Math.Max(1, sentences.Count - 1)));
+    }
+
+    /// <summary>Returns the first sentence of a message or statement.</summary>
+    public static string GetProblem(string message) => SplitIntoSentences(message)[0];
+
+    /// <summary>Returns the last sentence of a statement; empty if it has only one.</summary>
+    public static string GetConsequence(string statement) => SplitIntoSentences(statement).Skip(1).LastOrDefault() ?? "";
 
     /// <summary>
     /// Omits whole sentences until the message fits: first the consequence, then the action. The problem is always kept, so the
@@ -62,6 +74,9 @@ internal static class DiagnosticMessageFormatter
             ? string.Join(" and ", all)
             : $"{string.Join(", ", all.Take(MaxListedNames))} and {all.Length - MaxListedNames} more";
     }
+
+    private static string FormatInFull(string format, IEnumerable<string> arguments) =>
+        string.Format(CultureInfo.InvariantCulture, format, arguments.ToArray<object>());
 
     /// <summary>
     /// Splits a message into sentences. A period inside single quotes is part of a name and does not end a sentence.

@@ -54,6 +54,7 @@ internal sealed record ChangeFinding(
                 Level = level.Level,
                 LevelReasons = level.Reasons,
                 Message = Messages.Shorten($"{Problem} {Remedy.FromText(Fix).GetAction()}"),
+                Statement = Problem,
                 NodeId = NodeId,
                 NodeName = NodeName,
                 TargetId = TargetId,

@@ -64,6 +64,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
             EntryPoints = entryPoints,
             AreEntryPointsDown = false,
             Chain = [.. hops.SelectMany(GetCallEvidence).Distinct()],
+            KeyEvidence = [.. hops.SelectMany(GetKeyLine)],
             Witness = [_index.Components[hops[0].From].Id, .. hops.Select(h => _index.Components[h.To].Id)],
             Basis = basis,
             Verdict = verdict,
@@ -82,4 +83,9 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
         hop.ClientResilience is { Evidence: { IsEmpty: false } resilienceEvidence }
             ? resilienceEvidence
             : hop.Dependency.Evidence.Take(1);
+
+    private static IEnumerable<Evidence> GetKeyLine(ComponentCall hop) =>
+        hop.ClientResilience?.Evidence is [var setting, ..]
+            ? [setting]
+            : hop.Dependency.Evidence.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1);
 }

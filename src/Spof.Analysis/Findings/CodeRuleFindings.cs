@@ -122,7 +122,7 @@ public static class CodeRuleFindings
             RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
                 is { RuleId: RuleIds.FailingProbe, Level: > FindingLevel.Note },
             RuleIds.RemoteLivenessCheck => systemFinding.RuleId == RuleIds.DependentProbe,
-            _ => code.Properties.Destination is not null && systemFinding.Properties.ContainsKey(SingleFailureRule.CauseProperty),
+            _ => code.Properties.Destination is not null && systemFinding.Properties.ContainsKey(Finding.CauseProperty),
         };
 
     /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
@@ -212,6 +212,20 @@ public static class CodeRuleFindings
             ? NodeId.FormatCode(new NodeId(code.ProjectId).Path, name)
             : code.NodeId;
 
+    /// <summary>Returns the reported line with its replica count, with the code that uses a setting, or with its failing call.</summary>
+    private static ImmutableArray<Evidence> SelectKeyEvidence(CodeFinding code) =>
+        code switch
+        {
+            { IsReplicated: true } => [code.Evidence[0], code.Evidence[^1]],
+            { Evidence: [{ Layer: not EvidenceLayer.Code } setting, ..] } =>
+            [
+                setting,
+                .. code.Evidence.Where(e => e.Layer == EvidenceLayer.Code).Take(1),
+            ],
+            { RuleId: RuleIds.WorkerStopsHost or RuleIds.CriticalState } => [.. code.Evidence.Take(2)],
+            _ => [],
+        };
+
     // The ordinal distinguishes findings of the same rule for the same node. Unlike a path, it survives moving the file.
     private static Finding CreateFinding(CodeFinding code, SeverityDecision severity, int ordinal)
     {
@@ -222,9 +236,11 @@ public static class CodeRuleFindings
             Level = severity.Level,
             LevelReasons = severity.Reasons,
             Message = code.Message,
+            Statement = code.Statement,
             NodeId = code.NodeId,
             NodeName = GetName(code),
             Chain = code.Evidence,
+            KeyEvidence = SelectKeyEvidence(code),
             Basis = basis,
             Verdict = OutageCertainty.Certain,
             Fix = code.Fix,

@@ -314,7 +314,10 @@ internal sealed class CodeWitnesses
         var failing = uses.FindAll(use =>
             use.Need is { Level: DependencyStrength.Hard, When: null } && (IsWork(use) || use.Need.EndsProcess)
         );
-        if (failing.MinBy(use => (use.Entry.Kind, use.Need.Chain.Length)) is var (entry, need))
+        if (
+            failing.MinBy(use => (use.Entry.Name.Contains(Redaction.Mask), use.Entry.Kind, use.Need.Chain.Length))
+            is var (entry, need)
+        )
         {
             var count = failing.DistinctBy(use => (use.Entry.Name, use.Entry.At?.At)).Count();
             var path = new FailingCallPath(entry.Name, count, need.Chain);

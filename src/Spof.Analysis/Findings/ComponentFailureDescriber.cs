@@ -55,7 +55,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         return causes.Contains(null) ? null : causes.FirstOrDefault();
     }
 
-    private static ImmutableSortedDictionary<string, string> CreateProperties(
+    private ImmutableSortedDictionary<string, string> CreateProperties(
         Component component,
         Weakness? cause,
         bool onlyPrimaryFails
@@ -64,12 +64,17 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         var properties = SingleFailureDescription.CreateComponentProperties(component);
         if (cause is not null)
         {
-            properties = properties.Add(SingleFailureRule.CauseProperty, cause.Kind.ToString());
+            properties = properties.Add(Finding.CauseProperty, cause.Kind.ToString());
         }
 
         if (onlyPrimaryFails)
         {
             return properties.Add(SingleFailureRule.OnlyPrimaryProperty, "true");
+        }
+
+        if (_clusterMembers.FindCluster(component) is { } cluster)
+        {
+            properties = properties.Add(Finding.ClusterProperty, cluster.Name);
         }
 
         var requiresAllInstances = component is { Instances.Min: > 1, Kind: not ComponentKind.ThirdParty };
@@ -99,6 +104,8 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
                 $"Writes to {name} wait for synchronous standbys, and its {component.Instances.Min} instances leave no spare.",
             { Instances.Min: > 1 and var count } => $"{name} requires all of its {count} instances.",
             _ when isUncertain => $"{name} runs 1 instance, and it is unknown whether callers require it.",
+            _ when _clusterMembers.FindCluster(component) is { } cluster =>
+                $"'{cluster.Name}' has automatic failover, but its callers connect only to {name}.",
             { Instances.Max: 1 } when !IsConfirmedDependency(component) =>
                 $"{name} runs 1 instance, and it is unknown whether its callers have a fallback.",
             { Instances.Max: not 1 } => $"{name} can scale down to 1 instance.",
@@ -131,7 +138,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             .Select(impact => evidence.FindFirstDependency(impact.Cut.Path, impact.Mode)?.StartFix)
             .FirstOrDefault(fix => fix is not null)
         ?? (
-            Fixes.CanStartWithout(component)
+            Fixes.CanStartWithout(index.Target, component)
                 ? Fixes.GetStartupFix(index.Target, component.Id)
                 : _redundancyFixes.CreateFix(component)
         );
@@ -143,7 +150,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         var minutes = component.Failover.Seconds is { } seconds ? $" (about {Math.Ceiling(seconds / 60)} min)" : "";
         return component.Failover.Kind switch
         {
-            FailoverKind.Manual => $"{name} needs a manual failover{minutes}.",
+            FailoverKind.Manual => $"{name} has a standby, but needs a manual failover{minutes}.",
             FailoverKind.Unknown => $"The failover of {name} is unknown.",
             _ => $"{name} has no automatic failover.",
         };
@@ -168,7 +175,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             _ when !onlyPrimaryFails && RequiresEveryStandby(component) => Remedy.AddSpareStandby,
             { InstanceFix: not null } => _redundancyFixes.CreateFix(component),
             _ when onlyPrimaryFails => Fixes.EnableAutomaticFailover,
-            { Kind: ComponentKind.ThirdParty, BackingStore: null } => Fixes.AddFallback,
+            { Kind: ComponentKind.ThirdParty, BackingStore: null } => Fixes.GetFallbackFix(component),
             { Kind: ComponentKind.ThirdParty } => Fixes.EnableManagedStandby,
             { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.ConfigureReplication,
             { Instances.Min: > 1 } => Fixes.ReplicateShards,
@@ -181,7 +188,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     {
         if (SingleFailureRule.IsExternallyHostedService(component))
         {
-            return Fixes.AddFallback;
+            return Fixes.GetFallbackFix(component);
         }
 
         if (!IsConfirmedDependency(component))
@@ -207,10 +214,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     /// </summary>
     private string? FindMitigation(Component failed, FailureImpacts impacts)
     {
-        if (
-            failed is { Kind: ComponentKind.ThirdParty, Technology: "identity" or ProductImages.TokenIssuer }
-            && impacts.Modes is [OperationMode.Start]
-        )
+        if (failed is { Kind: ComponentKind.ThirdParty, IsIdentityProvider: true } && impacts.Modes is [OperationMode.Start])
         {
             return "running instances keep the signing keys of this identity provider";
         }

@@ -74,7 +74,7 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
     private static string GetStepFormat(ScaleOutBlocker blocker) =>
         blocker switch
         {
-            { Kind: ScaleOutBlockerKind.Migration } => "lock {0}",
+            { Kind: ScaleOutBlockerKind.Migration } => "run {0} under a lock",
             { Kind: ScaleOutBlockerKind.Identity } => "replace {0}",
             { Kind: ScaleOutBlockerKind.Timer } => "run the timer of {0} once per period",
             { RuleId: RuleIds.MissingBackplane or RuleIds.CriticalState } => "add a backplane for {0}",

@@ -246,13 +246,12 @@ internal static class DeploymentFindingRefiner
             return reportedFinding;
         }
 
+        var contradiction = $"'{component.Name}' runs {instances} replicas: {consequence}.";
         return finding with
         {
             IsReplicated = true,
-            Message = DiagnosticMessageFormatter.ReplaceConsequence(
-                finding.Message,
-                $"'{component.Name}' runs {instances} replicas: {consequence}."
-            ),
+            Message = DiagnosticMessageFormatter.ReplaceConsequence(finding.Message, contradiction),
+            Statement = $"{DiagnosticMessageFormatter.GetProblem(finding.Statement)} {contradiction}",
             Evidence = finding.Evidence.Add(component.Evidence[0]),
         };
     }
@@ -407,6 +406,7 @@ internal static class DeploymentFindingRefiner
         return SeverityPolicy.ApplyCaveat(finding, caveat) with
         {
             Message = DiagnosticMessageFormatter.Format(connection.MessageFormat, result.Arguments),
+            Statement = DiagnosticMessageFormatter.FormatStatement(connection.MessageFormat, result.Arguments),
             Fix = result.Fix,
             NodeId = nodeId,
             Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],

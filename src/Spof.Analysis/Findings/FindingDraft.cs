@@ -57,6 +57,9 @@ internal sealed record FindingDraft
 
     public ImmutableArray<Evidence> Chain { get; init; } = [];
 
+    /// <inheritdoc cref="Finding.KeyEvidence"/>
+    public ImmutableArray<Evidence> KeyEvidence { get; init; } = [];
+
     /// <summary>The IDs of the components on the path from the failure to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];
 
@@ -141,6 +144,7 @@ internal sealed record FindingDraft
             AffectedServices = services,
             Stops = downEntryPoints,
             Chain = Chain,
+            KeyEvidence = KeyEvidence,
             Witness = Witness,
             Basis = basis,
             Premises = Premise is null ? [] : [Premise],

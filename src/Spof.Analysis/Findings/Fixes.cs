@@ -117,6 +117,11 @@ internal static class Fixes
         "List all members in the connection. Queues, topics and indexes that are not replicated are still lost with their member."
     );
 
+    public static readonly Remedy UseClusteredBroker = new(
+        "Run three members of a broker that supports clustering.",
+        "Mosquitto does not. List all members in the connection, or put a load balancer before them."
+    );
+
     public static readonly Remedy TreatCacheErrorAsMiss = new(
         "Treat a cache error as a miss, with a short timeout.",
         "This is safe only for data that has another source. That source then carries the full load, so check that it can."
@@ -124,12 +129,22 @@ internal static class Fixes
 
     public static readonly Remedy AddFallback = new(
         "Add a fallback (queue or cached response).",
-        "A queue must not repeat payments. Test the fallback regularly."
+        "Queue only calls that are safe to repeat. Test the fallback regularly."
     );
 
     public static readonly Remedy AddSecondProvider = new(
         "Fail over to a second provider.",
         "Providers differ in limits and behavior, so send the second one a share of the traffic."
+    );
+
+    public static readonly Remedy AddSecondIdentityProvider = new(
+        "Use a second identity provider, or accept the risk.",
+        "Nothing can replace a sign-in or a new token. Longer sessions and reused tokens limit the outage, but delay a revocation."
+    );
+
+    public static readonly Remedy ChargeLater = new(
+        "Add a fallback (store the order, and charge it later).",
+        "Send an idempotency key, so that a repeated request does not pay twice. Test the fallback regularly."
     );
 
     public static readonly Remedy UseRollingUpdate = new(
@@ -268,8 +283,31 @@ internal static class Fixes
             _ => RunTwoInstances,
         };
 
-    /// <summary>Returns false for an identity provider. Its clients already start without it, but cannot validate tokens.</summary>
-    public static bool CanStartWithout(Component component) => component.Kind != ComponentKind.IdentityProvider;
+    /// <summary>Returns the fix that lets callers work without a service that somebody else runs.</summary>
+    public static Remedy GetFallbackFix(Component service) =>
+        service switch
+        {
+            { IsIdentityProvider: true } => AddSecondIdentityProvider,
+            { Technology: "payments" } => ChargeLater,
+            _ => AddFallback,
+        };
+
+    public static Remedy GetSecondProviderFix(Component service) =>
+        service.IsIdentityProvider ? AddSecondIdentityProvider : AddSecondProvider;
+
+    /// <summary>
+    /// Returns false if a start without the component would not help. The clients of an identity provider already start without
+    /// it, and a service is of no use without a database that its routes may require.
+    /// </summary>
+    public static bool CanStartWithout(DeploymentTarget target, Component component) =>
+        (component.BackingStore ?? component.Kind) switch
+        {
+            _ when component.IsIdentityProvider => false,
+            ComponentKind.Database => !target.Dependencies.Any(d =>
+                d is { Strength: not DependencyStrength.Soft, Phase: not UsagePhases.Startup } && d.Targets.Contains(component.Id)
+            ),
+            _ => true,
+        };
 
     /// <summary>
     /// Returns the fix for a dependency that only startup requires. Some platforms need a setting instead of a code change.

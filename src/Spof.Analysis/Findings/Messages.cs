@@ -17,14 +17,45 @@ internal static class Messages
     /// <summary>Returns "1 instance" or "3 instances".</summary>
     public static string FormatInstanceCount(int count) => Phrases.FormatCount(count, "instance", "instances");
 
-    /// <summary>Returns the finding with its final message and fix. Findings of code rules already include the action.</summary>
+    /// <summary>Returns the finding with its final message, statement and fix. Findings of code rules already include the action.</summary>
     public static Finding Complete(Finding finding)
     {
         var conditional = AddCondition(finding);
         var message = finding.TargetId is null
             ? conditional.Message
             : GetCandidateMessages(conditional).FirstOrDefault(FitsMaxLength) ?? conditional.Message;
-        return finding with { Message = Shorten(message), Remedy = AppendStartupFix(finding) };
+        return finding with
+        {
+            Message = Shorten(message),
+            Statement = finding.TargetId is null ? finding.Statement : FormatStatement(finding),
+            Remedy = AppendStartupFix(finding),
+        };
+    }
+
+    private static string FormatStatement(Finding finding)
+    {
+        var consequence = DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
+        var retries = finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null;
+        string?[] sentences = [finding.Message, consequence, retries];
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    /// <summary>Describes a component that only startup requires; null for any other finding.</summary>
+    private static string? DescribeStartupContradiction(Finding finding)
+    {
+        if (finding is not { IsAboutFailure: true, Modes: [OperationMode.Start], Verdict: OutageCertainty.Certain })
+        {
+            return null;
+        }
+
+        var names = finding.Services.Where(s => s.Backends is null && s.ServiceId != finding.NodeId).Select(s => s.Name).ToList();
+        var effect =
+            finding.Properties.ComponentKind == ComponentKind.IdentityProvider
+                ? "cannot validate tokens after a restart without it"
+                : "cannot start without it";
+        return names.Count == 0
+            ? null
+            : $"No route is known to require it, but {Phrases.FormatAll([.. names], MaxListedServices)} {effect}.";
     }
 
     private static Finding AddCondition(Finding finding) =>
@@ -64,7 +95,7 @@ internal static class Messages
             (ending, consequence) => $"{finding.Message} {consequence}{ending}"
         );
         var withoutConsequence = actions.Select(action => $"{finding.Message} {action}");
-        var shorterMessages = finding.Properties.ContainsKey(SingleFailureRule.CauseProperty)
+        var shorterMessages = finding.Properties.ContainsKey(Finding.CauseProperty)
             ? withoutConsequence
             : withoutAction.Concat(withoutConsequence);
         foreach (var form in shorterMessages)
@@ -130,7 +161,7 @@ internal static class Messages
             return "If one instance fails";
         }
 
-        return finding.Properties.ContainsKey(SingleFailureRule.CauseProperty) ? $"If '{finding.NodeName}' fails" : "If it fails";
+        return finding.Properties.ContainsKey(Finding.CauseProperty) ? $"If '{finding.NodeName}' fails" : "If it fails";
     }
 
     private static string DescribeEffect(Finding finding, bool isPlural)

@@ -75,6 +75,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
         component switch
         {
             { Kind: ComponentKind.ThirdParty, BackingStore: not null } => Fixes.EnableManagedStandby,
+            { Kind: ComponentKind.Broker } when component.Technology == Libraries.Server.Mqtt.Product => Fixes.UseClusteredBroker,
             { Kind: ComponentKind.Cache } => HoldsOnlyCopy(component) ? Fixes.AddPersistentReplica : Fixes.AddStandby,
             { Kind: ComponentKind.Workload, Instances: { Min: 1, Max: > 1 } } => Fixes.RaiseMinimumInstances,
             { Kind: ComponentKind.Workload or ComponentKind.Gateway or ComponentKind.LoadBalancer }

@@ -33,7 +33,7 @@ internal sealed class SingleHostFailure(TargetAnalysis analysis, DomainFailureDe
         if (
             HostId is null
             || finding is not { IsCertainSingleFailure: true, RuleId: RuleIds.SinglePointOfFailure }
-            || finding.Properties.ContainsKey(SingleFailureRule.CauseProperty)
+            || finding.Properties.ContainsKey(Finding.CauseProperty)
         )
         {
             return false;

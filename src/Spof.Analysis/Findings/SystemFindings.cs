@@ -93,6 +93,11 @@ internal static class SystemFindings
         var chain = finding.Chain.SelectMany(e =>
             e.At.ValuePosition is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
         );
-        return finding with { Chain = [.. chain] };
+        var keyEvidence = finding.KeyEvidence.IsEmpty ? [finding.PrimaryEvidence!] : finding.KeyEvidence;
+        return finding with
+        {
+            Chain = [.. chain],
+            KeyEvidence = [.. keyEvidence.Select(e => e with { At = e.At.ValuePosition ?? e.At })],
+        };
     }
 }

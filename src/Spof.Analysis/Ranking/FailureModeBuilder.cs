@@ -71,6 +71,7 @@ internal sealed class FailureModeBuilder
         var rows = _function
             .Uses.Keys.Except(idsOnHost)
             .Except(FindMereCandidateIds())
+            .Except(UnusedSettings.FindHosts(_target).Select(host => host.Id))
             .Except(programIds)
             .Union(otherIds)
             .Union(_weaknesses.Keys)
@@ -281,7 +282,12 @@ internal sealed class FailureModeBuilder
     {
         if (component is null && failure is null)
         {
-            var isAnonymous = _unresolvedByKey[key].All(endpoint => endpoint.IsNamedAfterLocation() || IsLoopback(endpoint));
+            var isAnonymous = _unresolvedByKey[key]
+                .All(endpoint =>
+                    endpoint.IsNamedAfterLocation()
+                    || IsLoopback(endpoint)
+                    || UnusedSettings.IsUnused(endpoint, _components.GetValueOrDefault(endpoint.From))
+                );
             return isAnonymous && !loss.IsProven ? null : FailureModeStatus.Question;
         }
 
@@ -367,7 +373,7 @@ internal sealed class FailureModeBuilder
         if (_components.TryGetValue(id, out var component))
         {
             var isOwnIssuer = _tokenIssuerIds.Contains(id) && _function.BlocksRestart(id);
-            return isOwnIssuer || component.Technology is "identity" or ProductImages.TokenIssuer
+            return isOwnIssuer || component.IsIdentityProvider
                 ? ComponentKind.IdentityProvider
                 : component.BackingStore ?? component.Kind;
         }

@@ -21,7 +21,7 @@ internal sealed class FailureModeNames(Dictionary<string, Component> components)
             && components.TryGetValue(address.From, out var caller)
         )
         {
-            return key.Replace($"({address.Text})", $"called by {caller.Name}");
+            return key == address.Text ? $"a server of {caller.Name}" : key.Replace($"({address.Text})", $"of {caller.Name}");
         }
 
         return failure is null ? ShortenKey(key) : GetDomainName(failure);
@@ -63,8 +63,7 @@ internal sealed class FailureModeNames(Dictionary<string, Component> components)
                 return row.Name;
             }
 
-            var isProductEnough =
-                product != UnlinkedEndpoint.ApiName && !product.Contains('.') && rowsByPrefix[product].Count() == 1;
+            var isProductEnough = !product.Contains('.') && rowsByPrefix[product].Count() == 1;
             if (key == product || (isProductEnough && row.Name.Length > MaxAddressLength))
             {
                 return product;

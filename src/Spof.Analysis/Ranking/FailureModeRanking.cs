@@ -5,9 +5,6 @@ internal static class FailureModeRanking
 {
     public const double MaxRank = 100;
 
-    /// <summary>The rank above which a risk affects an entry point of tier 0.</summary>
-    public const double MinCriticalRank = 10 * (int)RankGroup.CriticalRisk;
-
     /// <summary>The groups of rows, from last to first. Each has a tenth of the ranks, within which the loss decides.</summary>
     private enum RankGroup
     {
@@ -47,7 +44,6 @@ internal static class FailureModeRanking
             Findings = RankFindings(assessment.Findings, rows),
             FailureModes = new([.. functions.SelectMany(function => function.ListServices()).Distinct()], [.. rows])
             {
-                FixFirst = FirstFix.Find(rows, findings, assessment.System.Projects)?.Fingerprint,
                 UnresolvedCalls = calls.Count(functions, rows),
                 HasCallsIntoMissingPackages = functions.Exists(calls.NeedRestore),
             },

@@ -78,7 +78,11 @@ internal sealed class FixCatalog
         }
 
         var cluster = _clusterMembers.FindCluster(component);
-        if (cluster is null && Fixes.CanStartWithout(component) && callers.Any(d => (d.Phase & UsagePhases.Startup) != 0))
+        if (
+            cluster is null
+            && Fixes.CanStartWithout(_target, component)
+            && callers.Any(d => (d.Phase & UsagePhases.Startup) != 0)
+        )
         {
             yield return CreateFix(FixKind.StartWithout, component, Fixes.GetStartupFix(_target, id), target =>
                 TargetTransforms.RemoveStartupDependencies(target, id)
@@ -114,10 +118,11 @@ internal sealed class FixCatalog
         var kind = component.BackingStore
             ?? (SingleFailureRule.IsExternallyHostedService(component) ? ComponentKind.ThirdParty : component.Kind);
         var allowsFallback =
-            kind == ComponentKind.ThirdParty || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));
+            (kind == ComponentKind.ThirdParty && !component.IsIdentityProvider)
+            || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));
         if (allowsFallback && callers.Any(d => d.Phase != UsagePhases.Startup))
         {
-            var remedy = kind == ComponentKind.Cache ? Fixes.TreatCacheErrorAsMiss : Fixes.AddFallback;
+            var remedy = kind == ComponentKind.Cache ? Fixes.TreatCacheErrorAsMiss : Fixes.GetFallbackFix(component);
             yield return CreateFix(FixKind.Fallback, component, remedy, target => TargetTransforms.AddFallback(target, id));
         }
 
@@ -189,7 +194,7 @@ internal sealed class FixCatalog
         var id = component.Id;
         if (kind == ComponentKind.ThirdParty)
         {
-            return CreateFix(FixKind.SecondProvider, component, Fixes.AddSecondProvider, target =>
+            return CreateFix(FixKind.SecondProvider, component, Fixes.GetSecondProviderFix(component), target =>
                 TargetTransforms.AddSecondProvider(target, id)
             );
         }

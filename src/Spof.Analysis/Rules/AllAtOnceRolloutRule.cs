@@ -52,8 +52,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
         component.Instances switch
         {
             { Max: 1 } => $"'{component.Name}' stops before its new version starts.",
-            { Min: 2, Max: 2 } => $"Both instances of '{component.Name}' are updated at once.",
-            _ => $"All {component.Instances} instances of '{component.Name}' are updated at once.",
+            _ => $"'{component.Name}' runs {component.Instances} instances, but an update replaces all at once.",
         };
 
     private Finding CreateFinding(
@@ -78,6 +77,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             EntryPoints = down,
             PossiblyDownEntryPoints = possiblyDown,
             Chain = [.. component.Evidence.Take(1).Append(strategyEvidence).Distinct()],
+            KeyEvidence = [strategyEvidence, .. component.Evidence.Take(1)],
             Witness = [component.Id],
             Basis = PremiseBasis.Read,
             Fix = Fixes.GetRollingUpdateFix(component, _target.EffectivePlatform),

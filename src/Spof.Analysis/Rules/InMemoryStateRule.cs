@@ -80,6 +80,7 @@ internal sealed class InMemoryStateRule : ISystemRule
         {
             Message = $"'{singleInstance.NodeName}' runs 1 instance and keeps state in memory.",
             Chain = [.. state.Chain.Concat(singleInstance.Chain).Distinct().OrderBy(e => e.Layer)],
+            KeyEvidence = [singleInstance.PrimaryEvidence ?? state.Chain[0], state.Chain[0]],
             Properties = singleInstance
                 .Properties.SetItem(HeldStateProperty, state.Properties[HeldStateProperty])
                 .SetItem(StateCountProperty, state.Properties[StateCountProperty]),
@@ -129,6 +130,7 @@ internal sealed class InMemoryStateRule : ISystemRule
             EntryPoints = [.. downEntryPoints.Select(e => _target.EntryPoints[e])],
             PossiblyDownEntryPoints = possiblyDownEntryPoints,
             Chain = evidence,
+            KeyEvidence = mayRunSeveralInstances ? [evidence[0], .. component.Evidence.Take(1)] : [],
             Witness = [component.Id],
             Basis = basis,
             Premise = holders[0].IsAlternative

@@ -12,14 +12,13 @@ namespace Spof.Analysis.Rules;
 /// </summary>
 internal sealed class SingleFailureRule : ISystemRule
 {
-    /// <summary>The finding property that holds the <see cref="Weakness"/> kind when a setting causes the outage.</summary>
-    public const string CauseProperty = "cause";
-
     /// <summary>The finding property that is present when the failure of the primary alone causes the outage.</summary>
     public const string OnlyPrimaryProperty = "onlyPrimary";
 
     /// <summary>The finding property that is present when the component requires all of its instances.</summary>
     public const string AllInstancesRequiredProperty = "oneOfSeveral";
+
+    private const int MaxPlacementLines = 2;
 
     private readonly TargetAnalysis _analysis;
     private readonly EvidenceChainBuilder _evidence;
@@ -195,7 +194,10 @@ internal sealed class SingleFailureRule : ISystemRule
             Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
             Properties = failure.Properties.SetItem(FindingKeys.Tier, impacts.MostCriticalTier.ToString()),
         }.ToFinding(_analysis);
-        return AddBlockedRestarts(finding, failure);
+        var calls = finding.Witness is [var failed, var caller, ..]
+            ? _evidence.FindStrongestDependency(caller, failed, mostSevere.Mode)?.Evidence ?? []
+            : [];
+        return AddBlockedRestarts(finding with { KeyEvidence = SelectKeyEvidence(finding, failure, calls) }, failure);
 
         PremiseBasis GetBasis(EntryPointImpact impact) =>
             _evidence.GetBasis(
@@ -225,13 +227,37 @@ internal sealed class SingleFailureRule : ISystemRule
             );
     }
 
+    /// <summary>Returns the line of the caller, if that is part of the cause, and the declaration of what fails.</summary>
+    private static ImmutableArray<Evidence> SelectKeyEvidence(
+        Finding finding,
+        SingleFailureDescription failure,
+        ImmutableArray<Evidence> calls
+    )
+    {
+        var call = calls.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1);
+        var address = calls.Where(e => e.Layer == EvidenceLayer.Config).TakeLast(1);
+        var declaration = finding.Chain.Where(e => e == finding.PrimaryEvidence);
+        return finding switch
+        {
+            { Class: > FailureClass.ThirdParty } => [.. failure.EvidenceOverride?.Take(MaxPlacementLines) ?? []],
+            _ when finding.Class == FailureClass.ThirdParty || new NodeId(finding.NodeId).IsHost => [.. call, .. address],
+            { Modes: [OperationMode.Start] } => [.. call, .. declaration],
+            { Properties: { Cluster: not null } or { Cause: nameof(WeaknessKind.UnusableAlternative) } } =>
+            [
+                .. address.Concat(call).Take(1),
+                .. declaration,
+            ],
+            _ => [],
+        };
+    }
+
     /// <summary>
     /// Returns the edit that adds the missing redundancy; null if a setting causes the outage or no edit applies.
     /// </summary>
     private static EditKind? GetEditKind(SingleFailureDescription failure) =>
         failure.RuleId switch
         {
-            _ when failure.Properties.ContainsKey(CauseProperty) => null,
+            _ when failure.Properties.ContainsKey(Finding.CauseProperty) => null,
             RuleIds.SinglePointOfFailure => EditKind.AddInstance,
             RuleIds.SingleHost => EditKind.SpreadOverHosts,
             RuleIds.SingleZone => EditKind.SpreadOverZones,

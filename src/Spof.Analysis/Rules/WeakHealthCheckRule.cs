@@ -44,6 +44,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
             NodeName = analysis.Index.Services.GetName(component.Id),
             AreEntryPointsDown = false,
             Chain = chain,
+            KeyEvidence = isProxy ? [] : [chain[0], .. chain.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1)],
             Witness = [component.Id],
             Basis = dependency.Evidence.GetBasis(),
             Fix = fix,

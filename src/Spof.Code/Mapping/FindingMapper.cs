@@ -37,6 +37,7 @@ internal static class FindingMapper
             properties
         )
         {
+            Statement = prefix + finding.FormatStatement(),
             Caveat = finding.Caveat,
         };
     }

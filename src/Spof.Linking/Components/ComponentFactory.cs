@@ -65,7 +65,7 @@ internal static class ComponentFactory
         {
             Id = id,
             Aliases = aliases,
-            Name = workload.Name,
+            Name = workload.DisplayName ?? workload.Name,
             Kind = kind,
             Technology = technology,
             Instances = workload.Instances,

@@ -273,7 +273,7 @@ internal sealed class AddressLinker(
             HostClass.BindAny or HostClass.Multicast or HostClass.None => null,
             HostClass.Documentation => "it is a name reserved for documentation",
             HostClass.LinkLocal => "it is a platform address",
-            _ => "no component of this target has this host name",
+            _ => UnlinkedEndpoint.UnknownHostReason,
         };
         if (reason is null)
         {

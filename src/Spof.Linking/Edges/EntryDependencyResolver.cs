@@ -71,10 +71,14 @@ internal sealed class EntryDependencyResolver
         if (libraryUses.Length == 0)
         {
             var applied = Apply(dependency);
+            var isUnreached = applied is { Strength: not DependencyStrength.Hard, Unknowns: [{ Reason: UnreachedReason }] };
+            var isHandledByRoutes = applied.Strength == DependencyStrength.Soft && dependency.Strength != DependencyStrength.Soft;
             var isRequiredOnlyAtStartup =
-                applied.Strength != DependencyStrength.Hard
-                && applied.Unknowns is [{ Reason: UnreachedReason }]
-                && Array.Exists(uses, IsRequiredByNewInstance);
+                (isUnreached && Array.Exists(uses, IsRequiredByNewInstance))
+                || (
+                    isHandledByRoutes
+                    && Array.Exists(uses, use => use is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard })
+                );
             return isRequiredOnlyAtStartup
                 ? [applied with { Phase = applied.Phase & ~UsagePhases.Startup }, CreateStartupUse(dependency)]
                 : [applied];

@@ -144,9 +144,10 @@ internal static class ProbeEdges
     {
         if (probe.IsLiveness)
         {
+            var duration = probe.FailureSeconds is { } seconds ? $" for {seconds} s" : "";
             return new(
                 WeaknessKind.Liveness,
-                $"The liveness probe of '{program}' calls {probe.Path}, which checks '{dependencyName}'. If that is unavailable, all instances restart repeatedly.",
+                $"If '{dependencyName}' is down{duration}, every instance of '{program}' is restarted, because its liveness probe ({probe.Path}) checks it.",
                 LivenessFix
             );
         }

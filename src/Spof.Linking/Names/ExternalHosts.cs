@@ -12,8 +12,14 @@ internal static class ExternalHosts
     public static string? GetOrAdd(TargetGraph graph, EndpointAddress address, string? technology, Evidence evidence)
     {
         var id = NodeId.FormatHost(address.Host);
-        if (graph.FindComponent(id) is not null)
+        if (graph.FindComponent(id) is { } known)
         {
+            // An earlier setting or a plain HTTP client does not show what the host is.
+            if (known.Technology is null && ComponentClassifier.ClassifyByProtocol(technology) is { } product)
+            {
+                graph.ReplaceComponent(known with { Technology = product });
+            }
+
             return id;
         }
 

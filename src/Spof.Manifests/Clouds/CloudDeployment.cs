@@ -30,6 +30,12 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
     /// </summary>
     public Func<IEnumerable<(string? Module, SourcePosition At)>> GetModuleCalls { get; init; } = () => [];
 
+    /// <summary>Gets a value indicating whether the <see cref="Label"/> is the parameter that supplies the resource's name.</summary>
+    public bool IsLabelParameter { get; init; }
+
+    /// <summary>Gets the symbolic name in Bicep or ARM; null if the template has none.</summary>
+    public string? SymbolicName { get; init; }
+
     /// <summary>Gets the resource group, which distinguishes resources that have the same key.</summary>
     public string? ResourceGroup { get; init; }
 

@@ -296,7 +296,7 @@ internal sealed partial class CloudRedundancy(CatalogResource resource, Symbolic
         new(
             EvidenceLayer.Manifest,
             value.At ?? resource.Resource.At,
-            $"{resource.CatalogEntry.Service} '{resource.DisplayName}', {text}",
+            $"{resource.CatalogEntry.Service} '{resource.ComponentName}', {text}",
             resource.Basis
         );
 }

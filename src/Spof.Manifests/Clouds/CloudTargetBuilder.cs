@@ -11,6 +11,7 @@ internal sealed partial class CloudTargetBuilder
     private readonly EvaluationContext _evaluation;
     private readonly CloudResourceIndex _index;
     private readonly Dictionary<CatalogResource, (string Id, string Name, string Host)> _components = [];
+    private readonly Dictionary<CatalogResource, string> _displayNames = [];
     private readonly Dictionary<CatalogResource, string> _clusterMemberHosts = [];
     private readonly HashSet<CatalogResource> _routedComponents = [];
     private readonly ILookup<CatalogResource, ClusterNodePool> _nodePoolsByCluster;
@@ -115,6 +116,11 @@ internal sealed partial class CloudTargetBuilder
             _components[resource] = (id, name, host);
         }
 
+        foreach (var resource in _components.Keys.Where(r => r.ComponentName != r.DisplayName))
+        {
+            _displayNames[resource] = names.Reserve(resource.ComponentName);
+        }
+
         var clusterMembers = _index.Resources.Where(r => r["is_member"].Data is true && r.GetComponents().Count() == 1);
         foreach (var member in clusterMembers)
         {
@@ -217,6 +223,7 @@ internal sealed partial class CloudTargetBuilder
         {
             Id = _components[resource].Id,
             Name = _components[resource].Name,
+            DisplayName = _displayNames.GetValueOrDefault(resource),
             Scope = NameScope,
             SourceKind = resource.CatalogEntry.Service,
             Role = resource["job"].Data is true ? WorkloadRole.ScheduledJob : WorkloadRole.Service,

@@ -28,9 +28,7 @@ internal static class ProbeReader
             return null;
         }
 
-        var seconds =
-            Read("initialDelaySeconds", 0)
-            + (Read("periodSeconds", DefaultPeriodSeconds) * Read("failureThreshold", DefaultFailureThreshold));
+        var seconds = ReadNumber(probe, "initialDelaySeconds", 0) + ReadFailureSeconds(probe);
         return seconds is { } limit
             ? new(
                 limit,
@@ -38,9 +36,13 @@ internal static class ProbeReader
                 new Evidence(EvidenceLayer.Manifest, probe.At, $"{field}: {limit} s to start")
             )
             : null;
-
-        long? Read(string name, int defaultValue) => probe[name] is { } value ? value.IntegerValue : defaultValue;
     }
+
+    private static long? ReadFailureSeconds(YamlNode probe) =>
+        ReadNumber(probe, "periodSeconds", DefaultPeriodSeconds) * ReadNumber(probe, "failureThreshold", DefaultFailureThreshold);
+
+    private static long? ReadNumber(YamlNode probe, string name, int defaultValue) =>
+        probe[name] is { } value ? value.IntegerValue : defaultValue;
 
     private static ProbeDeclaration? ReadProbe(YamlNode container, string field)
     {
@@ -55,6 +57,7 @@ internal static class ProbeReader
         return new(field == LivenessProbeField, path, new Evidence(EvidenceLayer.Manifest, probe.At, $"{field}: {path}"))
         {
             Port = ResolvePort(request?["port"], container),
+            FailureSeconds = ReadFailureSeconds(probe),
             UndeclaredPortName = FindUndeclaredPortName(request?["port"], container),
             MayAcceptClientErrors = ReadCommand(probe) is { IsPlain: false },
             HasHeaders = hasHeaders,

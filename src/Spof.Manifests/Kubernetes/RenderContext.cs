@@ -118,7 +118,13 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
     /// <exception cref="EvaluationException">A file is not among the scanned files.</exception>
     public Value ReadValuesFiles(string folder, params IEnumerable<Value> paths)
     {
-        var files = paths.Select(path => Open(folder, path)).ToList();
+        var isMissingSecret = paths.ToLookup(path =>
+            path is { At: not null, Text: { } text }
+            && Helm.HelmValues.IsSecretsFile(text)
+            && !Files.Contains(RepositoryPath.Resolve(folder, text) ?? "")
+        );
+        Gaps.AddRange(isMissingSecret[true].Select(path => Helm.HelmValues.CreateMissingSecretsGap(path.At!)));
+        var files = isMissingSecret[false].Select(path => Open(folder, path)).ToList();
         ValuesFiles.AddRange(files.Select(file => file.Path));
         return ReplacementTokens.MarkUnknown(Helm.HelmValues.Merge(files.SelectMany(file => ReadDocuments(file, isHelm: true))));
     }

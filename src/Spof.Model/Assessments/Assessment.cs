@@ -14,7 +14,7 @@ public sealed record Assessment
     /// <summary>The results for each deployment target (one separate deployment, such as a chart or Compose stack).</summary>
     public ImmutableArray<TargetAssessment> Targets { get; init; } = [];
 
-    /// <summary>The findings in order of rank. Fix the first one first.</summary>
+    /// <summary>The findings in order of rank, the highest first.</summary>
     public ImmutableArray<Finding> Findings { get; init; } = [];
 
     /// <summary>What users lose if each component fails.</summary>
@@ -229,6 +229,12 @@ public sealed record Finding
     /// <summary>The key in <see cref="Properties"/> that marks the failure of a third party whose client does not retry.</summary>
     public const string NoRetriesProperty = "hasNoRetries";
 
+    /// <summary>The key in <see cref="Properties"/> that holds the <see cref="WeaknessKind"/> if a setting causes the outage.</summary>
+    public const string CauseProperty = "cause";
+
+    /// <summary>The key in <see cref="Properties"/> that names the cluster of a member that its callers address directly.</summary>
+    public const string ClusterProperty = "cluster";
+
     /// <summary>The id of the rule, such as <c>SPOF7010</c>.</summary>
     public required string RuleId { get; init; }
 
@@ -240,6 +246,16 @@ public sealed record Finding
 
     /// <summary>The problem, its consequence and the action, in at most <see cref="MaxMessageLength"/> characters.</summary>
     public required string Message { get; init; }
+
+    /// <summary>
+    /// The problem and its consequence in complete sentences, without the <see cref="Condition"/> and the action. Unlike the
+    /// message, it omits nothing to fit on one line.
+    /// </summary>
+    public string Statement
+    {
+        get => field ?? Message;
+        init;
+    }
 
     /// <summary>The logical id of the component or failure domain that the finding is about.</summary>
     public required string NodeId { get; init; }
@@ -300,6 +316,11 @@ public sealed record Finding
 
     /// <summary>The evidence, in the order code, configuration, manifest.</summary>
     public ImmutableArray<Evidence> Chain { get; init; } = [];
+
+    /// <summary>
+    /// The lines that show the cause, such as both sides of a contradiction. Empty if the <see cref="PrimaryEvidence"/> is enough.
+    /// </summary>
+    public ImmutableArray<Evidence> KeyEvidence { get; init; } = [];
 
     /// <summary>The path of the failure: component ids from the failed component to an entry point.</summary>
     public ImmutableArray<string> Witness { get; init; } = [];

@@ -7,9 +7,6 @@ public sealed record FailureModeAnalysis(ImmutableArray<PrimaryService> Services
 {
     public static FailureModeAnalysis Empty { get; } = new([], []);
 
-    /// <summary>The fingerprint of the finding to fix first; null if no fix is certain, possible and worth doing.</summary>
-    public string? FixFirst { get; init; }
-
     /// <summary>The calls of the primary function that may lead to any server; null if there are none.</summary>
     public UnresolvedCallCount? UnresolvedCalls { get; init; }
 

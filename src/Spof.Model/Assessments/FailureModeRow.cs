@@ -59,13 +59,6 @@ public sealed record FailureModeRow(string TargetId, string Name, FailureModeSta
     /// <summary>True if the component may be a single point of failure. Its clients can be a risk in either case.</summary>
     public bool IsQuestion => Status == FailureModeStatus.Question;
 
-    /// <summary>
-    /// Returns the share of the primary function, from 0 to 1, that is known to be lost in an outage that the owner has yet to
-    /// deal with.
-    /// </summary>
-    public double GetOpenShare() =>
-        (IsRisk || IsQuestion) && Loss.IsProven && !IsPlatformService && !HasOnlyLimitedRisk() ? Loss.Share : 0;
-
     /// <summary>Returns true if the outage is prevented or accepted, so that only weaknesses remain.</summary>
     public bool HasOnlyLimitedRisk() => Status == FailureModeStatus.Accepted || Loss.Kind is LossKind.Failover or LossKind.State;
 

@@ -68,6 +68,19 @@ public static class FindingProperties
         /// <summary>True if all requests of an HTTP client are safe to repeat.</summary>
         public bool OnlyReads => properties.GetValueOrDefault(FindingKeys.OnlyReads) == "true";
 
+        /// <summary>The replica count of the component, such as "1" or "2 to 4".</summary>
+        public string? Instances => properties.GetValueOrDefault("instances");
+
+        /// <summary>The kind of the setting without which the failure would have no effect.</summary>
+        public string? Cause => properties.GetValueOrDefault(Finding.CauseProperty);
+
+        /// <summary>The name of the cluster, if the component is a member that its callers address directly.</summary>
+        public string? Cluster => properties.GetValueOrDefault(Finding.ClusterProperty);
+
+        /// <summary>The function of the component that fails.</summary>
+        public ComponentKind? ComponentKind =>
+            Enum.TryParse<ComponentKind>(properties.GetValueOrDefault("componentKind"), out var kind) ? kind : null;
+
         /// <summary>The most critical tier that a failure affects, from 0 (most critical) to 3.</summary>
         public int? Tier => int.TryParse(properties.GetValueOrDefault(FindingKeys.Tier), out var tier) ? tier : null;
     }

@@ -1,3 +1,5 @@
+using Spof.Shared;
+
 namespace Spof.Model;
 
 /// <summary>Describes a loss for the failure mode table and for questions.</summary>
@@ -37,6 +39,15 @@ public static class LossText
             { Certain: null } => $"{restart}; {extent}{suffix}",
             _ => $"{extent}{suffix}; {restart}",
         };
+    }
+
+    /// <summary>Returns the text of <see cref="DescribeLoss"/> with the number of routes instead of their names.</summary>
+    public static string CountLoss(this FailureModeRow row)
+    {
+        var loss = row.Loss with { Certain = RemoveNames(row.Loss.Certain), Possible = RemoveNames(row.Loss.Possible) };
+        return DescribeLoss(row with { Loss = loss });
+
+        static LossExtent? RemoveNames(LossExtent? extent) => extent is null ? null : extent with { RouteNames = [] };
     }
 
     private static string Describe(FailureModeRow row, LossExtent extent, bool mayBeMore = false) =>
@@ -79,6 +90,7 @@ public static class LossText
         {
             { Routes: 0 } => null,
             { RouteNames: [] } or { Services: > 0 } => count,
+            _ when extent.RouteNames.Any(name => name.Contains(Redaction.Mask, StringComparison.Ordinal)) => count,
             { RouteNames: [{ Length: <= MaxNamesLength } only] } => only,
             _ when resources[0].Length > MaxResourceLength => count,
             _ =>

@@ -567,6 +567,9 @@ public sealed record CodeFinding(
     /// </summary>
     public const string ConfiguredSeverityProperty = "levelStated";
 
+    /// <summary>The problem and its consequence, without the action. The message omits a consequence that does not fit.</summary>
+    public string Statement { get; init; } = Message;
+
     /// <summary>True if the code works only with a single instance, but the deployment runs several.</summary>
     [JsonIgnore]
     public bool IsReplicated { get; init; }

@@ -140,6 +140,9 @@ public sealed record WorkloadDeclaration
 
     public required string Name { get; init; }
 
+    /// <summary>The name for reports if <see cref="Name"/> is only that of a template's parameter; otherwise null.</summary>
+    public string? DisplayName { get; init; }
+
     /// <summary>The Kubernetes namespace or Compose project in which short host names are resolved.</summary>
     public required string Scope { get; init; }
 
@@ -329,6 +332,9 @@ public sealed record ProbeDeclaration(bool IsLiveness, string Path, Evidence At)
 {
     /// <summary>The port that the probe calls; null if it is unknown.</summary>
     public int? Port { get; init; }
+
+    /// <summary>The number of seconds of failures after which the platform acts at the latest; null if it is unknown.</summary>
+    public long? FailureSeconds { get; init; }
 
     /// <summary>The port name that the probe uses although the container does not declare it; otherwise null.</summary>
     public string? UndeclaredPortName { get; init; }

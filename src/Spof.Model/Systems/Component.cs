@@ -88,6 +88,11 @@ public sealed record Component
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRedundancyStated { get; init; }
 
+    /// <summary>True for a service that signs in users or issues tokens.</summary>
+    [JsonIgnore]
+    public bool IsIdentityProvider =>
+        Kind == ComponentKind.IdentityProvider || Technology is "identity" or ProductImages.TokenIssuer;
+
     /// <summary>True for a host or server that the scanned files call but do not deploy.</summary>
     [JsonIgnore]
     public bool IsExternal => IsUndeclared || new NodeId(Id).IsHost;

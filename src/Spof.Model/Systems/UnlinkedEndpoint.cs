@@ -17,8 +17,8 @@ public sealed record UnlinkedEndpoint(
     ImmutableArray<Evidence> Evidence
 )
 {
-    /// <summary>The product name of any HTTP or gRPC server.</summary>
-    public const string ApiName = "API";
+    /// <summary>The <see cref="Reason"/> for a host name that is neither a placeholder nor local.</summary>
+    public const string UnknownHostReason = "no component of this target has this host name";
 
     /// <summary>
     /// The kind of component that the caller expects, <see cref="ComponentKind.Workload"/> for a service; null when unknown.
@@ -62,6 +62,7 @@ public sealed record UnlinkedEndpoint(
 
     /// <summary>
     /// Names the dependency by its product and the source of its address, such as "SQL Server (ConnectionStrings:Orders)".
+    /// An HTTP or gRPC server has only the name of its setting or client.
     /// </summary>
     public string Describe()
     {
@@ -75,13 +76,14 @@ public sealed record UnlinkedEndpoint(
             return Text;
         }
 
-        var source = Key ?? (IsNamedAfterClient ? FindClientLabel(server) : Text);
-        return source is null ? GetProductName(server) : $"{GetProductName(server)} ({source})";
+        return FormatName(server, Key ?? (IsNamedAfterClient ? FindClientLabel(server) : Text));
     }
 
     /// <summary>Returns the name for <c>spof.yml</c>: that of <see cref="Describe"/> without a line number.</summary>
     public string GetSettingName() =>
-        Evidence.IsEmpty ? Describe() : Describe().Replace($":{Evidence[0].At.Line})", ")", StringComparison.Ordinal);
+        Evidence is [var creation, ..]
+            ? Describe().Replace(FormatLocation(creation), Path.GetFileName(creation.At.Path), StringComparison.Ordinal)
+            : Describe();
 
     /// <summary>Returns true if a client requires a host whose name is known, but matches no component.</summary>
     public bool IsUnmatchedHost() => Technology is not null && !IsNamedAfterClient && !IsSoft;
@@ -92,14 +94,28 @@ public sealed record UnlinkedEndpoint(
 
     /// <summary>Returns the text of <see cref="Describe"/> with the name of the client instead of its location.</summary>
     public string GetServerName() =>
-        IsNamedAfterLocation() ? $"{GetProductName(Server.FindByName(Technology!)!)} ({Text})" : Describe();
+        IsNamedAfterLocation() ? FormatName(Server.FindByName(Technology!)!, GetClientName()) : Describe();
+
+    /// <summary>Returns the name of the client or, if an expression computes it, that of its file.</summary>
+    private string GetClientName() => IsExpression() ? Path.GetFileNameWithoutExtension(Evidence[0].At.Path) : Text;
+
+    private bool IsExpression() => Text.AsSpan().ContainsAny("(){}[]?+\"");
+
+    private static string FormatName(Server server, string? source) =>
+        source switch
+        {
+            null => GetProductName(server),
+            _ when server == Server.Http || server == Server.Grpc => source,
+            _ => $"{GetProductName(server)} ({source})",
+        };
+
+    private static string FormatLocation(Evidence creation) => $"{Path.GetFileName(creation.At.Path)}:{creation.At.Line}";
 
     private static string GetProductName(Server server) =>
         server switch
         {
             { Product: { } product } => product,
             _ when server == Server.OpenId => "identity provider",
-            _ when server == Server.Http || server == Server.Grpc => ApiName,
             { IsGeneralPurpose: true } => $"{server.Name.ToUpperInvariant()} server",
             _ => JsonNamingPolicy.KebabCaseLower.ConvertName(server.Name).Replace('-', ' '),
         };
@@ -119,7 +135,7 @@ public sealed record UnlinkedEndpoint(
             Text is [>= 'A' and <= 'Z', ..] && Text != server.Name && creation.Text.Contains(Text, StringComparison.Ordinal);
         var isRegisteredName =
             isTypeOrConstant || (Text.Length > 0 && creation.Text.Contains($"\"{Text}\"", StringComparison.Ordinal));
-        return isRegisteredName ? Text : $"{Path.GetFileName(creation.At.Path)}:{creation.At.Line}";
+        return isRegisteredName && !IsExpression() ? Text : FormatLocation(creation);
     }
 }
 

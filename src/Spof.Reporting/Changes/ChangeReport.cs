@@ -60,21 +60,11 @@ public static partial class ChangeReport
         Array.ForEach(closingLines, line => output.WriteWithHangingIndent("", line, screen.Width));
     }
 
-    /// <summary>
-    /// Describes a change and, for a new or worse finding, appends the fix. The first sentence of the fix is omitted if the
-    /// description already contains it.
-    /// </summary>
+    /// <summary>Describes a change and, for a new or worse finding, appends the fix.</summary>
     private static string DescribeWithFix(FindingChange change, SystemChanges changes)
     {
         var sentence = ChangeText.DescribeChange(change, changes);
-        if (change is not { Kind: <= FindingChangeKind.Worse, Now.Fix: var fix })
-        {
-            return sentence;
-        }
-
-        var action = change.Now.Remedy.GetAction();
-        var isRepeated = fix.StartsWith(action, StringComparison.Ordinal) && sentence.Contains(action, StringComparison.Ordinal);
-        return isRepeated ? sentence + fix[action.Length..] : $"{sentence} {fix}";
+        return change is { Kind: <= FindingChangeKind.Worse, Now.Fix: var fix } ? $"{sentence} {fix}" : sentence;
     }
 
     /// <summary>Returns the differences as JSON. The schema is documented in <c>docs/pull-requests.md</c>.</summary>

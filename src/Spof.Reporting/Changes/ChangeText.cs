@@ -48,20 +48,20 @@ internal static class ChangeText
                 $"It now also takes down {Phrases.FormatList(change.AlsoStops, 4)}.",
             { Kind: FindingChangeKind.Worse, Before: { RuleId: RuleIds.DependentProbe, DependencyCount: { } count } }
                 when change.Now.Level == change.Before.Level =>
-                $"{change.Now.Message} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
+                $"{FindingText.Describe(change.Now)} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
             { Kind: FindingChangeKind.Worse, Before.DependencyCount: { } count } when change.Now.Level == change.Before.Level =>
-                $"{change.Now.Message} The host had only {Phrases.FormatCount(count, "such container", "such containers")} before.",
+                $"{FindingText.Describe(change.Now)} The host had only {Phrases.FormatCount(count, "such container", "such containers")} before.",
             { Kind: FindingChangeKind.Worse }
                 when change.Now.Level == change.Before!.Level && change.Now.Properties.TryGetValue("held", out var state) =>
-                $"{change.Now.Message} Its state is now {state}.",
+                $"{FindingText.Describe(change.Now)} Its state is now {state}.",
             { Kind: FindingChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
-                $"{change.Now.Message} It ran {change.Before.Instances} instances before.",
+                $"{FindingText.Describe(change.Now)} It ran {change.Before.Instances} instances before.",
             { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } acceptance } =>
-                $"{change.Now.Message} Accepted {DisplayText.Describe(acceptance)}",
+                $"{FindingText.Describe(change.Now)} Accepted {DisplayText.Describe(acceptance)}",
             { Kind: FindingChangeKind.Moved } => $"It moved from {change.Before!.Path}.",
             { Kind: FindingChangeKind.Worse or FindingChangeKind.Uncertain or FindingChangeKind.Better } =>
-                $"{change.Now.Message} Its severity was {SarifText.FormatSeverity(change.Before!.Level)}.",
-            _ => change.Now.Message,
+                $"{FindingText.Describe(change.Now)} Its severity was {SarifText.FormatSeverity(change.Before!.Level)}.",
+            _ => FindingText.Describe(change.Now),
         };
 
     /// <summary>Returns the downtime before and after the change. Entry points with the same figures share a row.</summary>

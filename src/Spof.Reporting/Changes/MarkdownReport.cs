@@ -25,7 +25,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private const int MaxSummaryLength = 300_000;
 
     private const int MaxGraphEdges = 40;
-    private const int MaxFailureModes = 10;
+    private const int MaxNamesInQuestion = 6;
 
     private readonly ScanHeadline _headline = new(assessment);
 
@@ -76,7 +76,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             + $"{gate}coverage {DisplayText.FormatCoverage(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
         const string TruncationNotice = "The rest does not fit here. See the full report.\n\n";
         var isTruncated = false;
-        AppendWhileFits(FormatFailureModes(), maxLength / 4);
+        AppendWhileFits(FormatRisks(), maxLength / 4);
         AppendWhileFits(FormatFindingRows(), maxLength / 2);
         AppendWhileFits(FormatDowntimeRows(), maxLength * 2 / 3);
         AppendWhileFits(FormatChangeGraphs(), maxLength);
@@ -125,33 +125,30 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         return _headline.FormatSeverityCounts();
     }
 
-    /// <summary>Returns the failure mode table. After a comparison, it has only the rows that are new or worse.</summary>
-    private IEnumerable<string> FormatFailureModes()
+    /// <summary>Returns the risks and the open questions. After a comparison, it returns only the risks that are new or worse.</summary>
+    private IEnumerable<string> FormatRisks()
     {
-        var table = _headline.FailureModes;
-        var rows = assessment.Changes is null
-            ? table.SelectRows(MaxFailureModes)
-            : [.. table.Rows.Where(row => row.IsNew).Take(MaxFailureModes)];
-        if (rows.Count == 0)
+        var shown = _headline.Risks.SelectShown();
+        var risks = shown.Where(risk => !risk.IsInBaseline).Select(FormatRisk);
+        if (assessment.Changes is not null)
         {
-            yield break;
+            return risks;
         }
 
-        yield return $"Serves users: {Escape(Phrases.FormatList(table.ServedBy))}\n\n";
-        yield return FormatTable(FailureModeTable.Headings, rows.Select(FormatCells));
-        if (assessment.Changes is null && table.DescribeOmittedRows(rows) is { } omitted)
-        {
-            yield return $"\n{Escape(omitted)}\n";
-        }
-
-        if (assessment.Changes is null && table.DescribeUnresolvedCalls() is { } unresolvedCalls)
-        {
-            yield return $"\n{unresolvedCalls}\n";
-        }
-
-        static string[] FormatCells(FailureModeCells row) =>
-            [$"{row.Symbol} {Escape(row.Name)}", Escape(row.Loss), Escape(row.ConditionalWhy), Escape(row.Fix)];
+        string?[] sentences =
+        [
+            _headline.Risks.DescribeOmitted(shown),
+            .. QuestionText.DescribeAll(assessment, MaxNamesInQuestion).Select(question => $"? {question}"),
+            _headline.FailureModes.DescribeUnresolvedCalls(),
+        ];
+        return risks.Concat(sentences.OfType<string>().Select(sentence => Escape(sentence) + "\n\n"));
     }
+
+    private string FormatRisk(Risk risk) =>
+        $"{risk.Symbol} **{Escape(risk.Text)}** [{risk.RuleId}]({RuleBook.GetHelpLink(risk.RuleId)})\n\n"
+        + string.Concat(risk.Lines.Select(FormatEvidence))
+        + string.Concat(risk.Fixes.Select(fix => $"- {Escape(fix)}\n"))
+        + "\n";
 
     private IEnumerable<string> FormatFindingRows() =>
         _reportedChanges.Length == 0

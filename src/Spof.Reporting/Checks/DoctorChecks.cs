@@ -36,7 +36,9 @@ public sealed class DoctorChecks
             .. checks.CheckUnreadDeployments(),
             .. checks.CheckOtherInputs(),
             .. checks.CheckEntryPoints(),
+            .. checks.CheckOtherTargets(),
             .. checks.CheckEndpoints(),
+            .. checks.CheckUnusedSettings(),
             .. checks.CheckUnknownValues(),
             .. checks.CheckIneffectiveSettings(),
         ];
@@ -225,6 +227,14 @@ public sealed class DoctorChecks
         }
     }
 
+    private IEnumerable<SystemCheck> CheckOtherTargets()
+    {
+        if (DisplayText.GetOtherTargetIds(_system) is [_, ..] ids)
+        {
+            yield return new("other targets", CheckState.Ok, $"{Phrases.FormatList(ids)} (select with --target)");
+        }
+    }
+
     private static string FormatComponentCounts(DeploymentTarget target)
     {
         var map = new ServiceMap(target);
@@ -275,6 +285,19 @@ public sealed class DoctorChecks
                 Repair = _system.Repositories.IsEmpty
                     ? "Run 'spof init', or state where they run under 'programs' in spof.yml."
                     : "Add the repositories that deploy them, or name their images in org.yml.",
+            };
+        }
+    }
+
+    private IEnumerable<SystemCheck> CheckUnusedSettings()
+    {
+        var hosts = _analyzedTargets.SelectMany(UnusedSettings.FindHosts).DistinctBy(host => host.Id).ToList();
+        if (hosts.Count > 0)
+        {
+            yield return new("addresses", CheckState.Warning, $"{hosts.Count} in settings that no call is known to use")
+            {
+                Details = [.. hosts.Select(host => $"{host.Name} ({host.Evidence.FirstOrDefault()?.At})")],
+                Repair = "If a service requires one, add it under 'links' in spof.yml.",
             };
         }
     }

@@ -30,14 +30,4 @@ internal sealed record FailureModeCells(FailureModeRow Row, string Name, string 
             FindingLevel.Warning => FailureModeStatus.Warning,
             _ => Row.Status,
         };
-
-    public string Symbol =>
-        Status switch
-        {
-            FailureModeStatus.Error => "✖",
-            FailureModeStatus.Warning => "!",
-            FailureModeStatus.Question => "?",
-            FailureModeStatus.Safe => "✓",
-            _ => "·",
-        };
 }

@@ -17,7 +17,8 @@ internal sealed class ComponentMap
     {
         _components = target.Components.ToDictionary(c => c.Id);
         _dependenciesByCaller = target.Dependencies.ToLookup(d => d.From);
-        Components = [.. target.Components.Where(c => c.Kind != ComponentKind.Route)];
+        var unusedIds = UnusedSettings.FindHosts(target).Select(host => host.Id);
+        Components = [.. target.Components.Where(c => c.Kind != ComponentKind.Route).ExceptBy(unusedIds, c => c.Id)];
         _indexesById = Components.Index().ToDictionary(p => p.Item.Id, p => p.Index);
         Edges =
         [

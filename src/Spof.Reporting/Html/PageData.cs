@@ -18,7 +18,7 @@ internal sealed record PageTargetOverview(
     PageFailureMode[] FailureModes,
     PageService[] Services,
     int ServiceCount,
-    PageUrgentFinding[] Urgent,
+    PageRisk[] Risks,
     PageComponent[] Parts,
     int[] Edges,
     PageDomain[] Domains
@@ -63,8 +63,8 @@ internal sealed record PageFailureMode(
 /// <summary>A row of the table of services. The tone is a CSS class.</summary>
 internal sealed record PageService(string Id, string Name, string Size, string[] Summary, string Tone);
 
-/// <summary>Holds an error or warning of the overview, with the services that it takes down and the action of its fix.</summary>
-internal sealed record PageUrgentFinding(string Node, string Name, string Level, string Impact, string Action);
+/// <summary>Holds a <see cref="Risk"/>. Each line is a location and its text, and the node is that of its first finding.</summary>
+internal sealed record PageRisk(string Node, string Rule, string Level, string Text, string[][] Lines, string[] Fixes);
 
 /// <summary>Holds a route, with the model indexes of its components and descriptions of its dependencies.</summary>
 internal sealed record PageRoute(string Name, int[] Components, string[] Dependencies);

@@ -15,7 +15,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
     /// </summary>
     private const int MaxServiceSummaries = 200;
 
-    private const int MaxUrgentFindings = 50;
+    private const int MaxServicesOfFinding = 50;
     private const int MaxListedNames = 12;
     private const int MaxClauseLength = 70;
 
@@ -51,7 +51,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
     private PageFinding DescribeFinding(Finding finding)
     {
         var routes = finding
-            .Services.Take(MaxUrgentFindings)
+            .Services.Take(MaxServicesOfFinding)
             .Select(service => ImpactText.DescribeRoutes(service, MaxListedNames));
         var unknowns = finding.Unknowns.Take(3).Select(unknown => "unknown " + DisplayText.Describe(unknown));
         var evidence = finding.Chain.Select(step => new PageEvidence(
@@ -68,7 +68,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             DisplayText.GetFindingState(finding, assessment),
             finding.NodeId,
             finding.NodeName,
-            finding.Message,
+            FindingText.Describe(finding),
             ImpactText.GetVerb(finding),
             [.. routes],
             finding.Fix,
@@ -91,10 +91,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             .ToDictionary(f => f.NodeId, f => DisplayText.Describe<FindingLevel>(f.Level));
         var summaries = GetSummaries(target);
         var failureModes = _headline.FailureModes.Rows.Where(row => row.Row.TargetId == target.Id).ToList();
-        var urgent = findings
-            .ExceptBy(failureModes.SelectMany(row => row.Row.GetFingerprints()), f => f.Fingerprint)
-            .Where(f => f is { IsAccepted: false, Level: >= FindingLevel.Warning })
-            .Take(MaxUrgentFindings);
+        var risks = new RiskList(assessment with { Findings = [.. findings] }).All;
         var services = summaries.Services.Take(MaxServiceSummaries).Select(summaries.Summarize).Select(DescribeService);
         var components = map.Components.Select(component =>
             CreatePageComponent(component, severitiesByNodeId.GetValueOrDefault(component.Id))
@@ -122,7 +119,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             [.. failureModes.Take(MaxServiceSummaries).Select(DescribeFailureMode)],
             [.. services],
             summaries.Services.Length,
-            [.. urgent.Select(DescribeUrgentFinding)],
+            [.. risks.Select(DescribeRisk)],
             [.. components],
             [.. edgeTriples],
             [.. domains]
@@ -146,21 +143,15 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
 
     private ServiceSummarizer GetSummaries(DeploymentTarget target) => _summaries.GetOrAdd(target, _ => new(assessment, target));
 
-    private string DescribeLead()
-    {
-        if (TopRecommendation.Find(_headline.FailureModes) is { } fix)
-        {
-            return $"Fix first: {fix}";
-        }
-
-        return assessment.Basis switch
+    private string DescribeLead() =>
+        assessment.Basis switch
         {
             AssessmentBasis.Inconclusive => "Too little is known about the deployment. The Coverage tab shows what is missing.",
             AssessmentBasis.CodeAlone => "Without a deployment, the replica counts are unknown.",
             _ when _headline.IsAllClear => "All inputs were read, and all calls are resolved.",
+            _ when _headline.Risks.All.Count > 0 => "Errors and warnings with the same cause count as one risk.",
             _ => "See the Findings and Coverage tabs for what is unknown.",
         };
-    }
 
     private static PageFailureMode DescribeFailureMode(FailureModeCells row) =>
         new(
@@ -192,19 +183,15 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
         );
     }
 
-    private static PageUrgentFinding DescribeUrgentFinding(Finding finding)
-    {
-        var impact = finding.IsAboutFailure
-            ? ImpactText.Describe(finding, MaxListedNames) ?? $"{ImpactText.GetVerb(finding)} all of its own work."
-            : Phrases.GetFirstSentence(finding.Message);
-        return new(
-            finding.NodeId,
-            finding.NodeName,
-            DisplayText.Describe<FindingLevel>(finding.Level),
-            impact,
-            finding.Remedy.GetAction()
+    private static PageRisk DescribeRisk(Risk risk) =>
+        new(
+            risk.Findings[0].NodeId,
+            risk.RuleId,
+            DisplayText.Describe<FindingLevel>(risk.Level),
+            risk.Text,
+            [.. risk.Lines.Select(line => new[] { line.At.ToString(), line.Text })],
+            [.. risk.Fixes]
         );
-    }
 
     private PageRoute[][] DescribeRoutes(DeploymentTarget target, FailureSimulationModel model)
     {

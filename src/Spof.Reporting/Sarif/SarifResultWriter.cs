@@ -161,7 +161,7 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
     private static string FormatMessage(Finding finding, Evidence[] related)
     {
         var chain = related.Select((e, i) => $"[{DisplayText.Describe(e.Layer)}]({i + 1})").ToArray();
-        var message = Escape(finding.CallPath is { } path ? $"{finding.Message} {path.Describe()}." : finding.Message);
+        var message = Escape($"{FindingText.Describe(finding)} Fix: {FindingText.DescribeAction(finding)}");
         return chain.Length == 0 ? message : $"{message} Evidence: {string.Join(" → ", chain)}.";
     }
 

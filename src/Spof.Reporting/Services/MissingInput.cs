@@ -25,26 +25,11 @@ internal static class MissingInput
             return $"run 'spof init', and state where {program.Text} runs";
         }
 
-        return assessment.Basis == AssessmentBasis.Inconclusive ? FindStepToConclusion(assessment) : null;
-    }
-
-    private static string? FindStepToConclusion(Assessment assessment)
-    {
-        var system = assessment.System;
-        if (!system.HasProductionDeployment && system.Gaps.FirstOrDefault(gap => gap.Deploys is not null) is { } unread)
-        {
-            return Phrases.Uncapitalize(Phrases.GetFirstSentence(UnreadFormatAdvice.GetAdvice(unread.Deploys!)).TrimEnd('.'));
-        }
-
-        var open = assessment.FailureModes.Rows.FirstOrDefault(row =>
-            row is { Kind: ComponentKind.Workload, UnknownIds.IsEmpty: false }
-        );
-        if (open is not null)
-        {
-            return $"run 'spof init', and answer the question about {open.Name}";
-        }
-
-        // The line about unresolved calls already asks for a restore.
-        return assessment.FailureModes.HasCallsIntoMissingPackages ? null : "run 'spof doctor', and start with its first item";
+        return
+            assessment.Basis == AssessmentBasis.Inconclusive
+            && !system.HasProductionDeployment
+            && system.Gaps.FirstOrDefault(gap => gap.Deploys is not null) is { } unread
+            ? Phrases.Uncapitalize(Phrases.GetFirstSentence(UnreadFormatAdvice.GetAdvice(unread.Deploys!)).TrimEnd('.'))
+            : null;
     }
 }

@@ -16,10 +16,7 @@ internal sealed class ScanHeadline
         Findings = [.. assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)];
         SpofCount = Findings.Count(IsSpof);
         FailureModes = new FailureModeTable(assessment);
-        OtherFindings =
-        [
-            .. Findings.ExceptBy(assessment.FailureModes.Rows.SelectMany(row => row.GetFingerprints()), f => f.Fingerprint),
-        ];
+        Risks = new RiskList(assessment);
     }
 
     /// <summary>The errors and warnings that are not accepted, the most urgent first.</summary>
@@ -28,8 +25,8 @@ internal sealed class ScanHeadline
     /// <summary>The number of <see cref="Findings"/> that report a single point of failure.</summary>
     public int SpofCount { get; }
 
-    /// <summary>The <see cref="Findings"/> that no row of the table contains.</summary>
-    public ImmutableArray<Finding> OtherFindings { get; }
+    /// <summary>The <see cref="Findings"/>, grouped by their cause.</summary>
+    public RiskList Risks { get; }
 
     public FailureModeTable FailureModes { get; }
 
@@ -71,14 +68,7 @@ internal sealed class ScanHeadline
         return Phrases.FormatCount(findings.Count(), severity, severity + "s");
     }
 
-    /// <summary>Returns the result after the name of the system. The name is omitted if both do not fit on one line.</summary>
-    public string Format(int width)
-    {
-        var text = $"{_assessment.System.Name}: {this}";
-        return text.Length <= width ? text : Phrases.Capitalize(ToString());
-    }
-
-    /// <summary>Returns the result in lower case and without a period, such as "3 risks to fix, 2 questions".</summary>
+    /// <summary>Returns the result in lower case and without a period, such as "3 risks, 2 questions".</summary>
     public override string ToString()
     {
         var basis = _basis switch
@@ -99,10 +89,9 @@ internal sealed class ScanHeadline
 
     private string? DescribeRisks()
     {
-        var riskCount = _assessment.FailureModes.Rows.Count(row => row.IsRisk) + OtherFindings.Length;
-        if (riskCount > 0)
+        if (Risks.All.Count > 0)
         {
-            return Phrases.FormatCount(riskCount, "risk to fix", "risks to fix");
+            return Phrases.FormatCount(Risks.All.Count, "risk", "risks");
         }
 
         if (_assessment.AnalyzedFindings.Count(IsSpof) is > 0 and var accepted)

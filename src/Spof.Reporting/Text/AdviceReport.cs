@@ -22,17 +22,6 @@ public sealed class AdviceReport(
         .ToDictionary(n => n.Id, n => n.Name, StringComparer.Ordinal);
     private readonly ChangeEffectText _effects = new(target);
 
-    /// <summary>Writes the first fix of the scan, unless the advice starts with it. The fix of a client is not advice.</summary>
-    public void WriteFirstFix(Assessment assessment, Advice? firstAdvice)
-    {
-        var fix = TopRecommendation.Find(new FailureModeTable(assessment));
-        if (fix?.Row.Row.TargetId == target.Id && (firstAdvice is null || fix.Finding.Advice != firstAdvice.Id))
-        {
-            output.WriteWithHangingIndent("Fix first: ", fix.ToString(), screen.Width);
-            output.WriteLine();
-        }
-    }
-
     /// <summary>Writes the recommended changes, followed by the plan if there is one.</summary>
     /// <param name="advice">All changes, best first.</param>
     /// <param name="maxChanges">The maximum number of changes to list.</param>

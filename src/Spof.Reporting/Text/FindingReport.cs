@@ -23,7 +23,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             )
         );
         output.WriteLine();
-        output.WriteWithHangingIndent("", finding.Message, screen.Width);
+        output.WriteWithHangingIndent("", FindingText.Describe(finding), screen.Width);
         output.WriteLine();
         if (target is not null)
         {

@@ -32,7 +32,7 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
             $"{DisplayText.Describe(finding.Level), -5}  {SafeText.MakeSafe(finding.NodeName)}{kindSuffix}{FormatTargetSuffix(finding)}";
         var padding = new string(' ', Math.Max(2, HeadingWidth - heading.Length - finding.RuleId.Length));
         output.WriteLine(heading + padding + finding.RuleId);
-        output.WriteWrapped("", finding.Message);
+        output.WriteWrapped("", FindingText.Describe(finding));
         if (finding is { IsAboutFailure: true, Services: [_, _, ..] or [{ IsWhole: false }] })
         {
             output.WriteWrapped("affects   ", ImpactText.ListServices(finding.Services, MaxServicesShown));
@@ -40,7 +40,6 @@ internal sealed class FindingTextWriter(TextWriter output, Assessment assessment
 
         if (finding.CallPath is { } path)
         {
-            output.WriteWrapped("affects   ", path.Describe());
             output.WriteWrapped("call path ", string.Join(" -> ", path.Steps.Select(step => step.At.ToString()).Distinct()));
         }
 

@@ -1,42 +1,21 @@
 namespace Spof.Reporting;
 
-/// <summary>Formats the first lines of a scan report: the result, the analyzed inputs and the gaps.</summary>
-internal sealed class ScanHeader(
-    Assessment assessment,
-    TerminalStyle screen,
-    FollowUpCommands commands,
-    int maxGapLines = int.MaxValue
-)
+/// <summary>Describes the result of a scan, the analyzed inputs and the gaps.</summary>
+/// <param name="assessment">The analysis result.</param>
+/// <param name="screen">The width and color support of the terminal.</param>
+/// <param name="isBrief">True to shorten the text of a gap so that it fits on one line.</param>
+internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bool isBrief = false)
 {
     private const int MaxNamesShown = 4;
 
     private readonly SystemModel _system = assessment.System;
     private readonly DeploymentTarget[] _analyzed = [.. assessment.System.AnalyzedTargets];
 
-    /// <summary>Returns the headline, the primary function and the analyzed inputs.</summary>
+    /// <summary>Returns the headline, followed by the analyzed inputs in parentheses.</summary>
     public List<string> FormatTitle(ScanHeadline headline)
     {
-        var lines = Wrap(headline.Format(screen.Width)).ConvertAll(screen.FormatBold);
-        if (headline.FailureModes.ServedBy is [_, ..] services)
-        {
-            lines.AddRange(Wrap(FormatListToFit(services, list => $"Serves users: {list}")));
-        }
-
-        var coverage = _system.Coverage.Share is { } share ? $", coverage {DisplayText.FormatCoverage(share)}" : "";
-        var details =
-            _system.Coverage.Share < 1 || DescribeGaps().Length > 0 ? $"Details: {commands.FormatDoctorCommand()}" : null;
-        string[] sentences =
-        [
-            FormatListToFit(GetSources(), list => $"Analyzed: {list}{coverage}"),
-            .. details is null ? [] : new[] { details },
-        ];
-        var joined = FormatListToFit(GetSources(), list =>
-            string.Join(". ", [$"Analyzed: {list}{coverage}", .. sentences.Skip(1)])
-        );
-        lines.AddRange(joined.Length <= screen.Width ? Wrap(joined) : sentences.SelectMany(Wrap));
-        return lines;
-
-        List<string> Wrap(string text) => WrappedText.Wrap("", text, screen.Width);
+        var title = FormatListToFit(GetSources(), list => $"{_system.Name}: {headline} ({list})");
+        return WrappedText.Wrap("", title, screen.Width).ConvertAll(screen.FormatBold);
     }
 
     /// <summary>Returns one sentence for each thing that the scan could not read or resolve, the most important first.</summary>
@@ -55,14 +34,7 @@ internal sealed class ScanHeader(
     /// <summary>Returns sentences about the targets and variants that were not analyzed.</summary>
     public IEnumerable<string> DescribeAlternatives()
     {
-        string[] others =
-        [
-            .. _system
-                .Targets.Where(t => t.Role != TargetRole.Analyzed)
-                .OrderByDescending(t => t.Components.Length)
-                .Select(t => t.Id),
-            .. _system.Variants.Select(v => v.Id),
-        ];
+        var others = DisplayText.GetOtherTargetIds(_system);
         if (others.Length > 0)
         {
             yield return Phrases.FormatToFit(screen.Width, 2, maxNames =>
@@ -117,7 +89,9 @@ internal sealed class ScanHeader(
             var folder when folder.EndsWith("/templates", StringComparison.Ordinal) => folder[..folder.LastIndexOf('/')],
             var path => path,
         };
-        return target.Variant is null ? source : $"{source} ({target.Variant})";
+        return target.Variant is null || source.EndsWith($"/{target.Variant}", StringComparison.Ordinal)
+            ? source
+            : $"{source} with {target.Variant}";
     }
 
     private static string GetCommonFolder(string[] files)
@@ -166,16 +140,18 @@ internal sealed class ScanHeader(
             ]
         );
 
-    /// <summary>Describes the first of some gaps. If its reason does not fit, it is left to <c>spof doctor</c>.</summary>
+    /// <summary>Describes the first of some gaps. A brief text cuts its reason, which <c>spof doctor</c> has in full.</summary>
     private IEnumerable<string> DescribeFirstGap(string label, Gap[] gaps)
     {
+        const int MinReasonWidth = 20;
+
         if (gaps is [var first, .. var others])
         {
-            var rest = others.Length > 0 ? $" (and {others.Length} more)" : "";
-            string[] reasons = [first.Reason, Phrases.GetFirstSentence(first.Reason)];
-            var texts = reasons.Select(reason => $"{label}{first.At}: {reason.TrimEnd('.')}{rest}");
-            yield return texts.FirstOrDefault(text => WrappedText.Wrap("", text, screen.Width).Count <= maxGapLines)
-                ?? $"{label}{first.At}{rest}";
+            var location = others.Length > 0 ? $"{label}{first.At} (and {others.Length} more)" : $"{label}{first.At}";
+            var room = isBrief ? screen.Width - WrappedText.GetWidth($"{location}: ") : int.MaxValue;
+            yield return room < MinReasonWidth
+                ? location
+                : $"{location}: {WrappedText.Truncate(first.Reason.TrimEnd('.'), room)}";
         }
     }
 
@@ -219,7 +195,8 @@ internal sealed class ScanHeader(
         var release = _system.Gaps.FirstOrDefault(g => g.Subject == GapSubject.Release);
         if (assessment.Basis == AssessmentBasis.CodeAlone && release is not null)
         {
-            yield return $"Production may be declared outside this repository. {release.At}: {release.Reason}";
+            var reason = isBrief ? "" : $": {release.Reason}";
+            yield return $"Production may be declared outside this repository; see {release.At}{reason}";
         }
         else if (assessment.Basis == AssessmentBasis.CodeAlone)
         {

@@ -1,9 +1,9 @@
 namespace Spof.Reporting;
 
-/// <summary>Writes the target-level tables that follow the findings, and then the top recommendation.</summary>
+/// <summary>Writes the target-level tables that follow the findings.</summary>
 internal sealed class SystemTables(TextWriter output, Assessment assessment, TextDetail detail, FollowUpCommands commands)
 {
-    public void Write(TopRecommendation? fix)
+    public void Write()
     {
         var isDetailed = detail >= TextDetail.Detailed;
         new AvailabilityTable(output, assessment, detail, commands).Write();
@@ -27,7 +27,6 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
         new RetryAndTimeoutTable(output, assessment).Write(includeHealthy: isDetailed);
         new CutSetCountTable(output, assessment).Write();
-        WriteTopRecommendation(fix);
         WriteSkippedAnalyses();
     }
 
@@ -41,16 +40,6 @@ internal sealed class SystemTables(TextWriter output, Assessment assessment, Tex
 
         if (skippedAnalyses.Length > 0)
         {
-            output.WriteLine();
-        }
-    }
-
-    private void WriteTopRecommendation(TopRecommendation? fix)
-    {
-        if (fix is not null)
-        {
-            output.WriteWithHangingIndent("Fix first: ", fix.ToString(), WrappedText.Width);
-            output.WriteLine($"All fixes: {SafeText.MakeSafe(commands.FormatAdviseCommand(), 2000)}");
             output.WriteLine();
         }
     }

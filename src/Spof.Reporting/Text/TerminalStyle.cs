@@ -1,18 +1,12 @@
-using System.Text.RegularExpressions;
-
 namespace Spof.Reporting;
 
 /// <summary>Describes the terminal that text is written to.</summary>
 /// <param name="Width">The line width, in columns.</param>
 /// <param name="HasColor">True if ANSI colors are supported and enabled. Output must be understandable without them.</param>
-public sealed partial record TerminalStyle(int Width, bool HasColor)
+public sealed record TerminalStyle(int Width, bool HasColor)
 {
     /// <summary>The settings for a file or a pipe, which are the same on every machine.</summary>
     public static TerminalStyle Plain { get; } = new(100, HasColor: false);
-
-    /// <summary>Returns the number of rows that the lines take. A line with a path can be wider than the screen.</summary>
-    internal int CountRows(IEnumerable<string> lines) =>
-        lines.Sum(line => 1 + ((WrappedText.GetWidth(GetColorCodeRegex().Replace(line, "")) - 1) / Width));
 
     internal string FormatRed(string text) => ApplyAnsiStyle("31", text);
 
@@ -23,9 +17,6 @@ public sealed partial record TerminalStyle(int Width, bool HasColor)
     internal string FormatBold(string text) => ApplyAnsiStyle("1", text);
 
     internal string FormatFaint(string text) => ApplyAnsiStyle("2", text);
-
-    [GeneratedRegex(@"\e\[\d+m")]
-    private static partial Regex GetColorCodeRegex();
 
     private string ApplyAnsiStyle(string code, string text) => HasColor && text.Length > 0 ? $"\e[{code}m{text}\e[0m" : text;
 }

@@ -3,10 +3,10 @@ namespace Spof.Reporting;
 /// <summary>Specifies the verbosity of a text report.</summary>
 public enum TextDetail
 {
-    /// <summary>The one-screen summary, but only if there are errors or warnings that are not accepted risks.</summary>
+    /// <summary>The first screen, but only if there are errors or warnings that are not accepted risks.</summary>
     Quiet,
 
-    /// <summary>The one-screen summary, with a brief entry for each finding.</summary>
+    /// <summary>The first screen, with a block for each risk.</summary>
     Minimal,
 
     /// <summary>Errors and warnings with their evidence. Notes are only counted.</summary>

@@ -51,7 +51,7 @@ public sealed class TextReport(
             WriteNotes(unaccepted);
         }
 
-        new SystemTables(output, assessment, detail, _commands).Write(TopRecommendation.Find(headline.FailureModes));
+        new SystemTables(output, assessment, detail, _commands).Write();
         WriteRemarks();
         WriteDevelopmentTargets();
         WriteCoverage();
@@ -62,25 +62,15 @@ public sealed class TextReport(
         }
     }
 
-    /// <summary>Writes only the headline and the first rows of the failure mode table.</summary>
-    public void WriteFailureModes(int rowCount)
-    {
-        var headline = new ScanHeadline(assessment);
-        WrappedText
-            .Wrap("", headline.Format(_screen.Width), _screen.Width)
-            .ConvertAll(_screen.FormatBold)
-            .ForEach(output.WriteLine);
-        new FailureModeList(headline.FailureModes, _screen).FormatRows(rowCount).ForEach(output.WriteLine);
-    }
-
     private void WriteSummary(ScanHeadline headline)
     {
-        var header = new ScanHeader(assessment, _screen, _commands);
+        var header = new ScanHeader(assessment, _screen);
         var services = new ServiceTable(assessment, _screen, _commands);
         header.FormatTitle(headline).ForEach(output.WriteLine);
         var unresolvedCalls = headline.FailureModes.DescribeUnresolvedCalls(_commands.FormatRoutesCommand());
         string?[] sentences =
         [
+            headline.FailureModes.ServedBy is [_, ..] served ? $"Serves users: {Phrases.FormatList(served)}" : null,
             .. header.DescribeAlternatives(),
             .. header.DescribeGaps(),
             .. header.DescribeUnresolvedAddresses(),
@@ -92,12 +82,10 @@ public sealed class TextReport(
         }
 
         output.WriteLine();
-        var failureModes = new FailureModeList(headline.FailureModes, _screen).FormatRows(
-            detail >= TextDetail.Detailed ? int.MaxValue : MaxServiceLines
-        );
-        if (failureModes.Count > 0)
+        var questions = new ScanSummaryReport(output, assessment, _screen, _commands).FormatQuestions(MaxServiceLines);
+        if (questions.Count > 0)
         {
-            failureModes.ForEach(output.WriteLine);
+            questions.ForEach(output.WriteLine);
             output.WriteLine();
         }
 

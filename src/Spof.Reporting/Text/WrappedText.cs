@@ -1,10 +1,11 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Spectre.Console;
 
 namespace Spof.Reporting;
 
-/// <summary>Wraps text between words, so that names and paths are never broken.</summary>
-internal static class WrappedText
+/// <summary>Wraps text between words, so that names, paths and quoted commands are never broken.</summary>
+internal static partial class WrappedText
 {
     public const string Indent = "       ";
 
@@ -22,12 +23,24 @@ internal static class WrappedText
     /// <summary>Returns the number of terminal columns of a text. Most East Asian characters take two.</summary>
     public static int GetWidth(string text) => Ascii.IsValid(text) ? text.Length : text.GetCellWidth();
 
+    /// <summary>Cuts a text that is wider than a number of columns, and marks the cut.</summary>
+    public static string Truncate(string text, int width)
+    {
+        if (GetWidth(text) <= width)
+        {
+            return text;
+        }
+
+        var used = 0;
+        return string.Concat(text.EnumerateRunes().TakeWhile(rune => (used += GetWidth(rune.ToString())) < width)) + "…";
+    }
+
     /// <summary>Sanitizes and wraps text. The first line starts with the prefix; the others are indented by its length.</summary>
     public static List<string> Wrap(string prefix, string text, int width)
     {
         var lines = new List<string>();
         var line = new StringBuilder();
-        foreach (var word in SafeText.MakeSafe(text, 2000).Split(' '))
+        foreach (var word in GetBreakRegex().Split(SafeText.MakeSafe(text, 2000)))
         {
             if (line.Length > 0 && prefix.Length + GetWidth($"{line} {word}") > width)
             {
@@ -46,4 +59,7 @@ internal static class WrappedText
             line.Clear();
         }
     }
+
+    [GeneratedRegex(@"(?<!'spof(?: [^']{1,60})?) ")]
+    private static partial Regex GetBreakRegex();
 }

@@ -53,7 +53,6 @@ internal static class AdviseCommand
                         source.GetFollowUpCommands(parsed),
                         source.Output.GetTerminalStyle(parsed)
                     );
-                    report.WriteFirstFix(assessment, advice.FirstOrDefault());
                     report.Write(advice, parsed.GetValue(top), plan);
                 }
             }

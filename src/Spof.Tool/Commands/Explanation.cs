@@ -2,7 +2,7 @@ using Spof.Analysis.Premises;
 
 namespace Spof.Tool.Commands;
 
-/// <summary>Holds the findings and the rows of the first screen that a name or a fingerprint selects.</summary>
+/// <summary>Holds the findings and the failure modes that a name or a fingerprint selects.</summary>
 internal sealed class Explanation
 {
     private readonly Assessment _assessment;

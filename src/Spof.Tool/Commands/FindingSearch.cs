@@ -25,7 +25,7 @@ internal static class FindingSearch
         };
     }
 
-    /// <summary>Returns the rows of the first screen that have a name, or that are about the component with that name.</summary>
+    /// <summary>Returns the failure modes that have a name, or that are about the component with that name.</summary>
     public static List<FailureModeRow> FindRows(Assessment assessment, string name) =>
         [
             .. from target in assessment.System.AnalyzedTargets

@@ -5,7 +5,7 @@ namespace Spof.Tool.Settings;
 /// <summary>Asks the questions of <c>spof init</c>. Each answer is analyzed at once, and decides the next question.</summary>
 /// <param name="ask">Returns the choices that the user selects.</param>
 /// <param name="apply">Records settings, and returns the result of a scan with them.</param>
-/// <param name="output">Receives the failure mode table before the first question and after each answer.</param>
+/// <param name="output">Receives the headline and the first risks before the first question and after each answer.</param>
 /// <param name="style">The width and color support of <paramref name="output"/>.</param>
 internal sealed class Questionnaire(
     Func<Question, Task<List<Choice>>> ask,
@@ -14,12 +14,12 @@ internal sealed class Questionnaire(
     TerminalStyle style
 )
 {
-    private const int TableRowCount = 6;
+    private const int RiskCount = 2;
 
     /// <summary>Asks the questions, and returns the result with all answers.</summary>
     public async Task<Assessment> RunAsync(Assessment assessment)
     {
-        WriteTable(assessment);
+        WriteRisks(assessment);
         var askedIds = new HashSet<string>();
         while (
             askedIds.Count < Question.MaxCountPerRun
@@ -32,16 +32,16 @@ internal sealed class Questionnaire(
             if (settings.Count > 0)
             {
                 assessment = await apply(settings);
-                WriteTable(assessment);
+                WriteRisks(assessment);
             }
         }
 
         return assessment;
     }
 
-    private void WriteTable(Assessment assessment)
+    private void WriteRisks(Assessment assessment)
     {
-        new TextReport(output, assessment, TextDetail.Minimal, screen: style).WriteFailureModes(TableRowCount);
+        new ScanSummaryReport(output, assessment, style, FollowUpCommands.Default).WriteRisks(RiskCount);
         output.WriteLine();
     }
 }

@@ -86,9 +86,24 @@ internal static class HttpClientFactoryCalls
 /// <summary>Resolves the name arguments of named HTTP clients.</summary>
 internal static class ClientNames
 {
-    /// <summary>Returns the constant value of a client name, else its source text, so that identical expressions match.</summary>
+    /// <summary>
+    /// Returns the constant value of a client name, else the type whose name it is, else its source text, so that identical
+    /// expressions match.
+    /// </summary>
     public static string GetNameOrSourceText(IOperation name, FactContext context, CancellationToken cancellationToken) =>
-        GetConstantName(name, context, cancellationToken) ?? name.UnwrapConversionsAndAwaits().Syntax.ToString();
+        GetConstantName(name, context, cancellationToken)
+        ?? FindTypeName(name)
+        ?? name.UnwrapConversionsAndAwaits().Syntax.ToString();
+
+    private static string? FindTypeName(IOperation name) =>
+        name.UnwrapConversionsAndAwaits() switch
+        {
+            ICoalesceOperation coalesce => FindTypeName(coalesce.Value),
+            IPropertyReferenceOperation { Property.Name: "Name", Instance: ITypeOfOperation type } => type.TypeOperand.Name,
+            IPropertyReferenceOperation { Property.Name: "FullName", Instance: ITypeOfOperation type } =>
+                type.TypeOperand.ToDisplayString(),
+            _ => null,
+        };
 
     /// <summary>Traces a client name through locals, fields and parameters to a constant; null if it is computed.</summary>
     public static string? GetConstantName(IOperation name, FactContext context, CancellationToken cancellationToken) =>

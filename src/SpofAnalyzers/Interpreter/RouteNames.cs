@@ -37,6 +37,14 @@ internal static class RouteNames
         return string.Join("/", segments) + handler;
     }
 
+    /// <summary>Redacts the text before a parameter. A key such as <c>&amp;top=</c> is no secret, because its value follows.</summary>
+    private static string RedactPrefix(string text, bool followsKeyword) =>
+        text.EndsWith("=", StringComparison.Ordinal)
+        && text.Trim('&', '=').All(char.IsLetter)
+        && UrlPathRedactor.IsReadableName(text.Trim('&', '='))
+            ? text
+            : UrlPathRedactor.RedactRouteSegment(text, followsKeyword);
+
     private static string RedactSegment(string segment, bool followsKeyword)
     {
         var redacted = new StringBuilder();
@@ -44,9 +52,7 @@ internal static class RouteNames
         for (var parameterStart = segment.IndexOf('{'); parameterStart >= 0; parameterStart = segment.IndexOf('{', position))
         {
             var end = segment.IndexOfAny(['}', '(', '='], parameterStart);
-            redacted.Append(
-                UrlPathRedactor.RedactRouteSegment(segment.Substring(position, parameterStart - position), followsKeyword)
-            );
+            redacted.Append(RedactPrefix(segment.Substring(position, parameterStart - position), followsKeyword));
             redacted.Append(segment, parameterStart, end < 0 ? 1 : end - parameterStart).Append('}');
 
             // After an argument or a default, it is not known where the parameter ends.

@@ -93,8 +93,8 @@ public sealed class SinglePointTests
                 .Findings.Single()
                 .Fix;
         Assert.Contains("multi-AZ", FixOf(ComponentKind.Database));
-        Assert.DoesNotContain("payments", FixOf(ComponentKind.Database));
-        Assert.Contains("payments", FixOf(null));
+        Assert.DoesNotContain("fallback", FixOf(ComponentKind.Database));
+        Assert.Contains("fallback", FixOf(null));
     }
 
     [Fact]
@@ -339,7 +339,7 @@ public sealed class SinglePointTests
         var finding = findings.Single();
         Assert.Equal(("SPOF7006", FindingLevel.Error), (finding.RuleId, finding.Level));
         Assert.Equal(
-            "'db' needs a manual failover (about 15 min). If the primary fails, web cannot write. Enable automatic failover.",
+            "'db' has a standby, but needs a manual failover (about 15 min). If the primary fails, web cannot write. Enable automatic failover.",
             finding.Message
         );
     }

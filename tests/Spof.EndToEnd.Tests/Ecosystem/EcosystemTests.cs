@@ -24,7 +24,7 @@ public sealed class EcosystemTests : IDisposable
 
     [Theory]
     [InlineData("s/\"name\": *\"web\"/\"name\": \"k8s:web\"/g", "'k8s:web' is a call site or an ID")]
-    [InlineData("s/\"verdict\": *\"certain\"/\"verdict\": \"possible\"/g", "the first fix is not certain")]
+    [InlineData("s/\"ruleId\": *\"SPOF7001\"/\"ruleId\": \"SPOF7009\"/g", "no block describes SPOF7009")]
     public async Task A_result_that_breaks_a_law_of_the_first_screen_fails_the_check(string edit, string violation)
     {
         await _folder.AddRepositoryAsync("shop");

@@ -136,7 +136,7 @@ public sealed class SarifReportTests
         Assert.Equal("deploy/orders-db.yaml", place.GetProperty("artifactLocation").GetProperty("uri").GetString());
         Assert.Equal(12, place.GetProperty("region").GetProperty("startLine").GetInt32());
         Assert.Equal(
-            "'orders-db' runs 1 instance. If it fails, checkout is down. Evidence: [code](1) → [config](2).",
+            "'orders-db' runs 1 instance. If it fails, checkout is down. Fix: run a standby with automatic failover. Evidence: [code](1) → [config](2).",
             result.GetProperty("message").GetProperty("text").GetString()
         );
         Assert.Equal(2, result.GetProperty("relatedLocations").GetArrayLength());

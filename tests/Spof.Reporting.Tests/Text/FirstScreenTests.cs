@@ -33,21 +33,16 @@ public sealed class FirstScreenTests
         };
 
     [Fact]
-    public void The_first_screen_shows_the_result_the_failure_modes_and_next_commands_in_order() =>
+    public void The_first_screen_shows_the_result_the_risks_and_next_commands_in_order() =>
         Assert.Equal(
             """
-            shop: 1 risk to fix
-            Serves users: catalogue, checkout
-            Analyzed: Kubernetes, coverage 100%
+            shop: 1 risk (Kubernetes)
 
-              If this fails           Users lose         Why          Fix
-            ✖ orders-db (PostgreSQL)  calls to checkout  1 instance   run a standby with automatic failover
-                deploy/orders-db.yaml:12
-            ✓ catalogue               all of catalogue   3 instances
-            ✓ checkout                all of checkout    3 instances
+            ✖ 'orders-db' runs 1 instance. If it fails, checkout is down.  SPOF7001
+              deploy/orders-db.yaml:12  replicas: 1
+              Fix: run a standby with automatic failover.
 
-            Fix first: orders-db (PostgreSQL). Run a standby with automatic failover.
-            Next: spof explain orders-db · spof fail orders-db · spof scan -o report.html
+            Preview edits with 'spof fix', or the details with 'spof explain orders-db'.
 
             """,
             Write(WithoutUnknowns(Sample.CreateAssessment()))
@@ -60,7 +55,7 @@ public sealed class FirstScreenTests
 
         var screen = Write(WithoutUnknowns(Sample.CreateAssessment(finding)));
 
-        Assert.StartsWith("shop: no confirmed single point of failure, 1 question\n", screen, StringComparison.Ordinal);
+        Assert.StartsWith("shop: no confirmed single point of failure, 1 question (", screen, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,22 +69,22 @@ public sealed class FirstScreenTests
         };
         var text = Write(assessment with { System = assessment.System with { Gaps = [unread] } });
         Assert.StartsWith("shop: inconclusive, ", text, StringComparison.Ordinal);
-        Assert.Contains(
-            "coverage 36%. Details: spof doctor\nNot read: Terraform in infra, which deploys this system\n",
-            text,
-            StringComparison.Ordinal
-        );
+        Assert.Contains("\nNot read: Terraform in infra, which deploys this system\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
-        Assert.DoesNotContain('✓', text);
-        Assert.Matches("orders-db .* calls to checkout", text);
     }
 
     [Fact]
     public void A_service_with_an_unresolved_call_gets_no_all_clear()
     {
-        var call = new UnlinkedEndpoint("prices", "no such host", Sample.CreateWorkload("catalogue").Id, [], []);
+        var call = new UnlinkedEndpoint(
+            "prices",
+            UnlinkedEndpoint.UnknownHostReason,
+            Sample.CreateWorkload("catalogue").Id,
+            [],
+            []
+        );
         var text = Write(WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Unlinked = [call] }));
-        Assert.Matches(@"\? prices +maybe calls to catalogue", text);
+        Assert.Matches(@"\? .* 'prices' \(maybe calls to catalogue\)", text);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
@@ -105,23 +100,13 @@ public sealed class FirstScreenTests
             new SourcePosition(".spof/risks.yml", 1)
         );
         var assessment = WithoutUnknowns(Sample.CreateAssessment(Sample.CreateFinding() with { Acceptance = acceptance }));
-        Assert.StartsWith("shop: 1 accepted single point of failure\n", Write(assessment), StringComparison.Ordinal);
+        Assert.StartsWith("shop: 1 accepted single point of failure (", Write(assessment), StringComparison.Ordinal);
         Assert.StartsWith(
-            "shop: no single point of failure\n",
+            "shop: no single point of failure (",
             Write(assessment with { Findings = [] }),
             StringComparison.Ordinal
         );
     }
-
-    [Theory]
-    [InlineData(new[] { OperationMode.Read, OperationMode.Write }, "  calls to checkout")]
-    [InlineData(new[] { OperationMode.Write }, "calls to checkout (writes)")]
-    public void The_impact_names_the_operations_that_fail(OperationMode[] modes, string impact) =>
-        Assert.Contains(
-            impact,
-            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Modes = [.. modes] })),
-            StringComparison.Ordinal
-        );
 
     [Theory]
     [InlineData(80)]
@@ -146,46 +131,46 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void The_last_of_many_findings_share_a_line_to_fit_on_one_screen()
+    public void Each_kind_of_cause_is_shown_before_a_second_block_of_another()
     {
-        Finding[] findings =
-        [
-            .. Enumerable
-                .Range(1, 60)
-                .Select(i => Sample.CreateFinding(name: $"db-{i}") with { NodeId = $"db-{i}", Fingerprint = $"{i:x16}" }),
-        ];
-        var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)));
-        Assert.True(text.Split('\n').Length <= 25, text);
-        Assert.Matches(@"\d+ more: \d+ risks", text);
+        var settings = Enumerable.Range(1, 12).Select(i => CreateSetting("SPOF7017", i));
+
+        var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. settings, CreateSetting("SPOF7009", 13)])));
+
+        Assert.StartsWith("shop: 13 risks", text, StringComparison.Ordinal);
+        Assert.Equal(10, text.Count('!'));
+        Assert.Contains("! Problem 13.  SPOF7009", text, StringComparison.Ordinal);
+        Assert.Matches(@"\n3 more risks: [^!]*'web-10'[^!]*'web-12'", text);
+
+        static Finding CreateSetting(string rule, int number) =>
+            Sample.CreateFinding(rule, FindingLevel.Warning, $"web-{number}", $"Problem {number}.") with
+            {
+                Class = null,
+                Fix = $"Change setting {number}.",
+                Fingerprint = $"{number:x16}",
+            };
     }
 
     [Fact]
-    public void Services_that_do_not_fit_are_counted()
+    public void Two_lines_are_about_the_scan_however_many_gaps_it_has()
     {
-        Component[] workloads = [.. Enumerable.Range(1, 40).Select(i => Sample.CreateWorkload($"web-{i}"))];
-        var entryPoints = workloads.Select(w => new EntryPoint
-        {
-            Id = w.Id,
-            Name = w.Name,
-            Kind = EntryPointKind.Ingress,
-            ComponentId = w.Id,
-        });
-        var assessment = WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t =>
-            t with
-            {
-                Components = [.. t.Components, .. workloads],
-                EntryPoints = [.. t.EntryPoints, .. entryPoints],
-            }
-        );
+        var assessment = Sample.CreateAssessment();
+        var gaps = assessment.System.Gaps.Add(new(new("infra/main.tf", 1), "not read") { Deploys = "Terraform" });
+        var remark = new SettingRemark(new("spof.yml", 3), "'gone' matches nothing", IsError: true);
 
-        var lines = Write(assessment).TrimEnd().Split('\n');
+        var text = Write(assessment with { System = assessment.System with { Gaps = gaps, Remarks = [remark, remark] } });
 
-        var shown = lines.Count(line => line.StartsWith('✓'));
-        Assert.Equal(24, lines.Length);
-        Assert.Contains(lines, line =>
-            line.StartsWith($"  {42 - shown} more: {42 - shown} safe (web-", StringComparison.Ordinal)
+        Assert.EndsWith(
+            """
+
+
+            spof.yml:3: 'gone' matches nothing
+            Preview edits with 'spof fix'. 1 other setting does not apply; see 'spof doctor'.
+
+            """,
+            text,
+            StringComparison.Ordinal
         );
-        Assert.Contains(lines, line => line.StartsWith("✖ orders-db", StringComparison.Ordinal));
     }
 
     [Fact]

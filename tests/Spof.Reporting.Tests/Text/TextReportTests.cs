@@ -18,17 +18,10 @@ public sealed class TextReportTests
         var text = Write(Sample.CreateAssessment());
         Assert.Equal(
             """
-            shop: 1 risk to fix
+            shop: 1 risk (Kubernetes)
             Serves users: catalogue, checkout
-            Analyzed: Kubernetes, coverage 83%. Details: spof doctor
             Invalid input: deploy/broken.yaml:3: The document is broken
             1 unresolved address: ordrs-db
-
-              If this fails           Users lose         Why          Fix
-            ✖ orders-db (PostgreSQL)  calls to checkout  1 instance   run a standby with automatic failover
-                deploy/orders-db.yaml:12
-            ✓ catalogue               all of catalogue   3 instances
-            ✓ checkout                all of checkout    3 instances
 
               catalogue  service  no single point of failure
               checkout   service  requires orders-db
@@ -41,9 +34,6 @@ public sealed class TextReportTests
                    fix       Run a standby with automatic failover.
                    accept    spof risk accept 01234567 --owner WHO --reason WHY --until DATE
                              spof explain 01234567
-
-            Fix first: orders-db (PostgreSQL). Run a standby with automatic failover.
-            All fixes: spof advise
 
             Coverage 83%: 1 endpoint unresolved, 0 values unknown, 1 input not read
 
@@ -209,7 +199,7 @@ public sealed class TextReportTests
     )
     {
         var finding = Sample.CreateFinding(rule) with { Class = failureClass, NodeId = node };
-        Assert.Contains($"  {place}\n", Write(Sample.CreateAssessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
+        Assert.Contains($"\n  {place}  ", Write(Sample.CreateAssessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -347,12 +337,8 @@ public sealed class TextReportTests
                 }
             );
 
-        Assert.Contains(
-            "Details: spof doctor\nInvalid input: compose.yaml:1: YAML: syntax error\n",
-            With(1),
-            StringComparison.Ordinal
-        );
-        Assert.Contains("Invalid input: compose.yaml:1: YAML: syntax error (and 6 more)\n", With(7), StringComparison.Ordinal);
+        Assert.Contains("\nInvalid input: compose.yaml:1: YAML: syntax error\n", With(1), StringComparison.Ordinal);
+        Assert.Contains("Invalid input: compose.yaml:1 (and 6 more): YAML: syntax error\n", With(7), StringComparison.Ordinal);
         Assert.DoesNotContain("Invalid input", With(0), StringComparison.Ordinal);
     }
 

@@ -403,10 +403,9 @@ public sealed class ChangeGateTests : IDisposable
             Replace("web.yaml", "orders-db-rw", "pool");
         });
 
-        Assert.StartsWith(
-            "new warning SPOF7001 Assuming that 'web' requires 'pool': 'pool' runs 1 instance",
-            Assert.Single(findings),
-            StringComparison.Ordinal
+        Assert.Matches(
+            "^new warning SPOF7001 'pool' runs 1 instance.* This assumes that 'web' requires 'pool'",
+            Assert.Single(findings)
         );
         Assert.Matches(@"down\s+web", (await _shop.RunOnFolderAsync("fail", "orders-db")).Out);
     }

@@ -279,7 +279,7 @@ public sealed class DiffTests : IDisposable
         _shop.Write("spof.yml", "gate: { baseline: .spof/baseline.json }");
         var (code, text, error) = await _shop.ScanAsync();
         Assert.Equal((0, "gate: passed (fail-on error) compared with the baseline; 1 open question\n"), (code, error));
-        Assert.Contains("= orders-db", text, StringComparison.Ordinal);
+        Assert.Contains("= 'orders-db'", text, StringComparison.Ordinal);
         Assert.Equal(1, (await _shop.ScanAsync("--ignore-baseline")).Code);
 
         _shop.Write(App, ShopFixture.CreateManifestWithWebReplicas(2));

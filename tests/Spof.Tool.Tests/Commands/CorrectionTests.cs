@@ -48,14 +48,14 @@ public sealed class CorrectionTests : IDisposable
     {
         const string Guess = "no retries come from desk.Platform";
         CreateMailSystem("desk.Platform").WriteTo(_folder, "");
-        Assert.Contains($"if {Guess}", await RunAsync("scan"), StringComparison.Ordinal);
+        Assert.Matches($"This assumes that {Guess}".Replace(" ", @"\s+"), await RunAsync("scan"));
         Assert.Contains($"Is it true that {Guess}?", await RunAsync("doctor"), StringComparison.Ordinal);
 
         await AnswerAsync("mail", Guess, "confirm");
 
         var screen = await RunAsync("scan");
         Assert.DoesNotContain(Guess, screen, StringComparison.Ordinal);
-        Assert.Contains("no retries", screen, StringComparison.Ordinal);
+        Assert.Contains("without retries", screen, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class CorrectionTests : IDisposable
             .AddProgram("desk", Setup, SmallSystemParts.MailRoute, SmallSystemParts.MailClient)
             .WriteTo(_folder, "");
 
-        await AnswerAsync("API (Post:Url)", "production calls", "deny");
+        await AnswerAsync("Post:Url", "production calls", "deny");
 
         var screen = await RunAsync("scan", "-v", "detailed");
         Assert.DoesNotContain("Post:Url", screen, StringComparison.Ordinal);

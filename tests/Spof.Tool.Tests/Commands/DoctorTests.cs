@@ -132,7 +132,7 @@ public sealed class DoctorTests : IDisposable
         var (_, screen, _) = await ShopFixture.RunAsync("scan", sample);
         var (_, text, _) = await ShopFixture.RunAsync("doctor", "--path", sample);
 
-        Assert.Contains("Details: spof doctor", screen, StringComparison.Ordinal);
+        Assert.Contains("see 'spof doctor", screen, StringComparison.Ordinal);
         Assert.Contains("- orders may need shop-queue: a handler catches", text, StringComparison.Ordinal);
 
         _shop.Write("stated.yml", "version: 1\nlinks:\n  - { from: \"code:Orders\", to: shop-queue, strength: hard }\n");

@@ -73,7 +73,7 @@ public sealed class OutputTests : IDisposable
     {
         var (_, json, error) = await _shop.ScanAsync("-o", "json=-");
         using var parsed = System.Text.Json.JsonDocument.Parse(json);
-        Assert.Contains("Serves users: web\n", error, StringComparison.Ordinal);
+        Assert.Contains("✖ 'web' runs 1 instance.", error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -102,7 +102,7 @@ public sealed class OutputTests : IDisposable
         var (code, text, error) = await _shop.ScanAsync("-o", "json=/dev/full", "-o", _shop.GetPath("shop.sarif"));
 
         Assert.Equal(2, code);
-        Assert.Contains("Serves users: web\n", text, StringComparison.Ordinal);
+        Assert.Contains("✖ 'web' runs 1 instance.", text, StringComparison.Ordinal);
         Assert.True(File.Exists(_shop.GetPath("shop.sarif")));
         Assert.Contains("spof: No space left", error, StringComparison.Ordinal);
     }

@@ -120,7 +120,7 @@ public sealed class RoutesTests : IDisposable
         Assert.Contains("has an unresolved call: 'Ledger.BookAsync'", text, StringComparison.Ordinal);
         Assert.Matches("Invalid input: .*spof.catalog.json:1", error);
         Assert.Contains(
-            "Not resolved: 1 call on 1 route",
+            "1 call was not resolved",
             (await ShopFixture.RunAsync("scan", _shop.GetPath("src"))).Out,
             StringComparison.Ordinal
         );

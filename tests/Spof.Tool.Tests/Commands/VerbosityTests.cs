@@ -11,18 +11,9 @@ public sealed class VerbosityTests : IDisposable
     {
         var (_, text, _) = await _shop.ScanAsync();
         Assert.Equal(text, (await _shop.ScanAsync("-v", "minimal")).Out);
-        Assert.Contains("Serves users: web\n", text, StringComparison.Ordinal);
-        Assert.Matches("✖ web +everything +1 instance ", text);
+        Assert.Contains("✖ 'web' runs 1 instance.", text, StringComparison.Ordinal);
         Assert.DoesNotContain("accept  ", text, StringComparison.Ordinal);
         Assert.Contains("accept  ", (await _shop.ScanAsync("-v", "normal")).Out, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Normal_names_the_first_fix_and_has_the_command_for_all_fixes_on_one_line()
-    {
-        var (_, text, _) = await _shop.ScanAsync("-v", "normal");
-        Assert.Contains("\nFix first: web. ", text, StringComparison.Ordinal);
-        Assert.Contains($"\nAll fixes: spof advise --path {_shop.Folder}\n", text, StringComparison.Ordinal);
     }
 
     [Fact]

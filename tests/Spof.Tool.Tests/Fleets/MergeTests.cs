@@ -254,7 +254,7 @@ public sealed class MergeTests
             .AddRepository("desk", new SmallSystem().Deploy("desk", replicas))
             .AddRepository("ops", CreateAutoscaler(scaled, least));
 
-        var (_, text, _) = await ShopFixture.RunAsync(["merge", .. await company.CreateFragmentsAsync()]);
+        var (_, text, _) = await ShopFixture.RunAsync(["merge", "-v", "normal", .. await company.CreateFragmentsAsync()]);
 
         Assert.Equal(stops, RepositorySet.DescribeSinglePoints(await company.MergeAsync()));
         Assert.Equal(isNamed, System.Text.RegularExpressions.Regex.IsMatch(text, $@"scales\s+Deployment\s+'{scaled}'"));

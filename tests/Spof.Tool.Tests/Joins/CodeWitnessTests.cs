@@ -281,23 +281,6 @@ public sealed class CodeWitnessTests
         Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF3001"))?.Level);
     }
 
-    [Fact]
-    public async Task A_warning_below_the_table_shows_both_ends_of_its_call_path()
-    {
-        using var folder = CreateSystem("", "")
-            .AddProgram("admin", Registration, Route, Types)
-            .Deploy("admin", 2)
-            .AddFile("spof.yml", "entryPoints: [{ name: admin, match: { node: admin }, tier: 3 }]")
-            .WriteTo(new TemporaryFolder(), "");
-
-        var (_, screen, _) = await ShopFixture.RunAsync("scan", folder.Root);
-
-        Assert.True(
-            screen.Contains("GET /stock fails: admin/Program.cs:4 -> admin/Program.cs:8", StringComparison.Ordinal),
-            screen
-        );
-    }
-
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, 2)]

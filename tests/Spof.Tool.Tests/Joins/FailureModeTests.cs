@@ -1,10 +1,9 @@
 using Spof.Analysis;
 using Spof.Model;
-using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Tests the rows of the first screen, their order and the first fix, from source files.</summary>
+/// <summary>Tests the rows of the failure mode table and their order, from source files.</summary>
 public sealed class FailureModeTests
 {
     private const string Retries = ", p => p.EnableRetryOnFailure()";
@@ -13,21 +12,20 @@ public sealed class FailureModeTests
     private const string Checkout = $"""app.MapPost("/checkout", () => {Payment});""";
 
     [Theory]
-    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +no retries; standby\? +add retries\n +desk/Program.cs:\d")]
+    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +no retries; standby\? +add retries +desk/Program.cs:\d")]
     [InlineData(Retries, @"\? PostgreSQL \(Main\) +6 routes +not in these files\n")]
     public async Task One_row_joins_a_server_and_its_client(string options, string row)
     {
-        var screen = await GetScreenAsync(CreateDesk(options));
+        var table = await GetTableAsync(CreateDesk(options));
 
-        Assert.Matches(row, screen);
-        Assert.DoesNotMatch("more finding|SPOF2003", screen);
+        Assert.Matches(row, table);
     }
 
     [Fact]
     public async Task The_fix_of_a_single_server_comes_before_that_of_its_client() =>
         Assert.Matches(
-            @"db \(PostgreSQL\) +6 routes +1 instance, no retries +add a standby",
-            await GetScreenAsync(CreateDesk("").Deploy("db", 1, image: "postgres:17"))
+            @"db \(PostgreSQL\) +6 routes +1 instance, no retries.*  add a standby",
+            await GetTableAsync(CreateDesk("").Deploy("db", 1, image: "postgres:17"))
         );
 
     [Theory]
@@ -35,7 +33,7 @@ public sealed class FailureModeTests
     [InlineData($"await {Payment};", "POST /checkout; cannot restart  ")]
     [InlineData($$"""app.MapPost("/api/v2/refunds/{id}", () => {{Payment}});""", "checkout, refunds (2 routes)  ")]
     public async Task A_small_loss_is_named_by_its_routes_beside_a_blocked_restart(string code, string loss) =>
-        Assert.Contains(loss, await GetScreenAsync(CreateDesk(Retries, Checkout + code)), StringComparison.Ordinal);
+        Assert.Contains(loss, await GetTableAsync(CreateDesk(Retries, Checkout + code)), StringComparison.Ordinal);
 
     [Fact]
     public async Task Findings_have_the_order_of_the_rows()
@@ -44,28 +42,17 @@ public sealed class FailureModeTests
 
         Assert.Equal(["PostgreSQL (Main)", "api.stripe.com"], assessment.FailureModes.Rows.Take(2).Select(row => row.Name));
         Assert.Equal(["Db", "api.stripe.com"], assessment.Findings.Take(2).Select(finding => finding.NodeName));
-        Assert.Equal(assessment.Findings[0].Fingerprint, assessment.FailureModes.FixFirst);
     }
 
-    [Theory]
-    [InlineData("version: 1", false)]
-    [InlineData("nodes: [{ match: 'PostgreSQL (Main)', replicas: 2, failover: automatic }]", true)]
-    public async Task A_small_loss_is_the_first_fix_only_if_no_greater_one_is_open(string settings, bool isFirst) =>
-        Assert.Equal(
-            isFirst,
-            (await GetScreenAsync(CreateDesk(Retries, Checkout), settings)).Contains("Fix first: api.stripe.com")
-        );
-
     [Fact]
-    public async Task A_minor_client_without_retries_is_named_and_is_not_the_first_fix()
+    public async Task A_minor_client_without_retries_is_named()
     {
         const string Report =
             """app.MapGet("/report", () => new Npgsql.NpgsqlConnection(builder.Configuration["Main"]).OpenAsync());""";
 
-        var screen = await GetScreenAsync(CreateDesk(Retries, Report));
+        var table = await GetTableAsync(CreateDesk(Retries, Report));
 
-        Assert.Matches(@"7 routes +no retries in \w+; standby", screen);
-        Assert.DoesNotContain("Fix first", screen, StringComparison.Ordinal);
+        Assert.Matches(@"7 routes +no retries in \w+; standby", table);
     }
 
     [Fact]
@@ -136,10 +123,9 @@ public sealed class FailureModeTests
     [Fact]
     public async Task A_client_finding_that_is_turned_off_leaves_the_question()
     {
-        var screen = await GetScreenAsync(CreateDesk(""), "rules: { SPOF2003: { level: none } }");
+        var table = await GetTableAsync(CreateDesk(""), "rules: { SPOF2003: { level: none } }");
 
-        Assert.Contains("? PostgreSQL", screen, StringComparison.Ordinal);
-        Assert.DoesNotContain("Fix first", screen, StringComparison.Ordinal);
+        Assert.Contains("? PostgreSQL", table, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -169,10 +155,9 @@ public sealed class FailureModeTests
     {
         var system = CreateDesk(Retries).AddFile("desk/appsettings.json", """{ "Main": "Host=db.acme.io" }""");
 
-        var screen = await GetScreenAsync(system, settings);
+        var table = await GetTableAsync(system, settings);
 
-        Assert.Matches(pattern, screen);
-        Assert.DoesNotMatch("Fix first.*at its provider", screen);
+        Assert.Matches(pattern, table);
     }
 
     [Fact]
@@ -189,27 +174,17 @@ public sealed class FailureModeTests
             .Deploy("desk", 2)
             .Deploy("keycloak", 1, image: "keycloak/keycloak");
 
-        Assert.Contains("Fix first: keycloak. Run two instances", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Contains(
+            "Fix: run two instances on a replicated database.",
+            (await system.ScanAsync()).GetScreen(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
-    [InlineData("version: 1", false)]
-    [InlineData("nodes: [{ match: 'PostgreSQL (Main)', replicas: 2, failover: automatic }]", true)]
-    public async Task A_service_without_known_routes_is_not_fixed_before_a_counted_loss(string settings, bool isFirst) =>
-        Assert.Equal(
-            isFirst,
-            (
-                await GetScreenAsync(
-                    CreateDesk(Retries).Deploy("game", 1).AddObject("networking.k8s.io/v1", "Ingress", "game", GameIngress),
-                    settings
-                )
-            ).Contains("Fix first: game")
-        );
-
-    [Theory]
-    [InlineData(1, "Fix first: desk. Move .*the in-memory cache")]
-    [InlineData(2, @"its local state[\s\S]*Fix first: desk")]
-    public async Task The_first_fix_shares_the_sessions(int replicas, string pattern)
+    [InlineData(1, "desk .* share state, scale out")]
+    [InlineData(2, "desk +its local state")]
+    public async Task The_row_of_a_program_includes_its_sessions(int replicas, string pattern)
     {
         var system = new SmallSystem()
             .AddProgram(
@@ -219,7 +194,7 @@ public sealed class FailureModeTests
             )
             .Deploy("desk", replicas);
 
-        Assert.Matches(pattern, await GetScreenAsync(system));
+        Assert.Matches(pattern, await GetTableAsync(system));
     }
 
     [Fact]
@@ -229,27 +204,19 @@ public sealed class FailureModeTests
             .Deploy("db", 1, image: "postgres:17")
             .AddObject("postgresql.cnpg.io/v1", "Cluster", "ha", "spec: { instances: 3 }");
 
-        var screen = await GetScreenAsync(system);
+        var table = await GetTableAsync(system);
 
-        Assert.Matches(@"\? PostgreSQL \(Main\) +6 routes +may be db or ha", screen);
-        Assert.DoesNotContain("db (PostgreSQL)", screen, StringComparison.Ordinal);
+        Assert.Matches(@"\? PostgreSQL \(Main\) +6 routes +may be db or ha", table);
+        Assert.DoesNotContain("db (PostgreSQL)", table, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public async Task A_store_that_does_not_replicate_is_one_risk() =>
-        Assert.Contains(
-            "1 risk to fix",
-            await GetScreenAsync(CreateDesk(Retries).Deploy("db", 2, image: "postgres:17")),
-            StringComparison.Ordinal
-        );
 
     [Fact]
     public async Task A_program_without_a_workload_makes_the_headline_inconclusive()
     {
-        var screen = await GetScreenAsync(CreateDesk(Retries).AddProgram("till", "", """app.MapGet("/", () => 1);"""));
+        var table = await GetTableAsync(CreateDesk(Retries).AddProgram("till", "", """app.MapGet("/", () => 1);"""));
 
-        Assert.Contains(": inconclusive", screen, StringComparison.Ordinal);
-        Assert.DoesNotContain("everything", screen, StringComparison.Ordinal);
+        Assert.Contains("inconclusive", table, StringComparison.Ordinal);
+        Assert.DoesNotContain("everything", table, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -280,7 +247,7 @@ public sealed class FailureModeTests
             .Deploy("desk", 2)
             .Deploy("db", 1, image: "postgres:17");
 
-        Assert.Matches(@"db \(PostgreSQL\) +everything +1 instance", await GetScreenAsync(system));
+        Assert.Matches(@"db \(PostgreSQL\) +everything +1 instance", await GetTableAsync(system));
     }
 
     [Theory]
@@ -308,19 +275,7 @@ public sealed class FailureModeTests
             )
             .AddUsings("desk", "Microsoft.AspNetCore.Identity", "Microsoft.AspNetCore.Identity.UI.Services");
 
-        Assert.Matches("api.sendgrid.com +everything", await GetScreenAsync(system));
-    }
-
-    [Fact]
-    public async Task Wide_characters_keep_the_columns_aligned()
-    {
-        var screen = await GetScreenAsync(CreateDesk(Retries, Checkout.Replace("checkout", "注文")));
-
-        var lines = screen.Replace("注文", "wide").Split('\n');
-        Assert.Equal(FindColumn("Why"), FindColumn("no retries or fallback"));
-
-        int FindColumn(string text) =>
-            lines.Select(line => line.IndexOf(text, StringComparison.Ordinal)).First(index => index > 0);
+        Assert.Matches("api.sendgrid.com +everything", await GetTableAsync(system));
     }
 
     [Fact]
@@ -328,7 +283,7 @@ public sealed class FailureModeTests
     {
         var system = CreateDesk(Retries).Deploy("game", 2).AddObject("networking.k8s.io/v1", "Ingress", "game", GameIngress);
 
-        Assert.Matches("ingress controller +calls to game  ", await GetScreenAsync(system));
+        Assert.Matches("ingress controller +calls to game  ", await GetTableAsync(system));
     }
 
     [Theory]
@@ -346,7 +301,7 @@ public sealed class FailureModeTests
             .AddFile("docker-stack.yml", compose)
             .AddFile("site.conf", "server { listen 80; location / { proxy_pass http://desk; } }");
 
-        Assert.Matches($"front +{loss}  ", await GetScreenAsync(system));
+        Assert.Matches($"front +{loss}  ", await GetTableAsync(system));
     }
 
     [Fact]
@@ -364,20 +319,6 @@ public sealed class FailureModeTests
         var assessment = await new SmallSystem().AddProgram("shop", "", Checkout).AddFile("main.bicep", Template).ScanAsync();
 
         Assert.Equal("shop", Assert.Single(assessment.FailureModes.Services).Name);
-    }
-
-    [Fact]
-    public async Task Advice_starts_with_the_first_fix_of_the_scan()
-    {
-        using var folder = CreateDesk("", Checkout).WriteTo(new TemporaryFolder(), "");
-
-        var (_, output, _) = await Commands.ShopFixture.RunAsync("advise", "--path", folder.Root);
-
-        Assert.StartsWith(
-            "Fix first: the client of PostgreSQL (Main). Retry opening the connection",
-            output,
-            StringComparison.Ordinal
-        );
     }
 
     [Theory]
@@ -408,17 +349,6 @@ public sealed class FailureModeTests
         Assert.Contains((await system.ScanAsync()).FailureModes.Rows, row => row is { IsQuestion: true, Loss.Certain.Routes: 1 });
     }
 
-    [Theory]
-    [InlineData("deploy", true)]
-    [InlineData("demo", false)]
-    public async Task The_first_fix_is_not_in_an_example(string folder, bool hasFix)
-    {
-        var system = new SmallSystem().AddProgram("desk", "", """app.MapGet("/loans", () => 1);""");
-        new SmallSystem().Deploy("desk", 1).WriteTo((path, text) => system.AddFile($"{folder}/{path}", text));
-
-        Assert.Equal(hasFix, (await GetScreenAsync(system)).Contains("Fix first"));
-    }
-
     [Fact]
     public async Task The_only_function_app_runs_the_only_program_with_HTTP_triggers()
     {
@@ -438,7 +368,7 @@ public sealed class FailureModeTests
                 """public class Loans { [Function("loans")] public int Run([HttpTrigger("get")] object request) => 1; }"""
             );
 
-        Assert.Matches(@"App Service \(1 route\)[\s\S]*✖ App Service", await GetScreenAsync(system));
+        Assert.Matches(@"App Service \(1 route\)[\s\S]*✖ App Service", await GetTableAsync(system));
     }
 
     [Theory]
@@ -455,10 +385,10 @@ public sealed class FailureModeTests
             .AddFile("desk/appsettings.json", $$"""{ "Mode": "{{mode}}", "Main": "Host=db.acme.io" }""")
             .Deploy("desk", 2);
 
-        var screen = await GetScreenAsync(system);
+        var table = await GetTableAsync(system);
 
-        Assert.Equal(isKnown, screen.Contains("db.acme.io", StringComparison.Ordinal));
-        Assert.Contains("PostgreSQL", screen, StringComparison.Ordinal);
+        Assert.Equal(isKnown, table.Contains("db.acme.io", StringComparison.Ordinal));
+        Assert.Contains("PostgreSQL", table, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -487,10 +417,10 @@ public sealed class FailureModeTests
             .AddLibrary("clients", Library, "desk")
             .Deploy("desk", 2);
 
-        var screen = await GetScreenAsync(system, "rules: { SPOF3001: { level: warning } }");
+        var table = await GetTableAsync(system, "rules: { SPOF3001: { level: warning } }");
 
-        Assert.Matches("PostgreSQL +GET /save .*add retries", screen);
-        Assert.Matches(@"API \(Rates\) +GET /rates .*add retries", screen);
+        Assert.Matches("PostgreSQL +GET /save .*add retries", table);
+        Assert.Matches("Rates +GET /rates .*add retries", table);
     }
 
     [Fact]
@@ -508,20 +438,11 @@ public sealed class FailureModeTests
         Assert.Single(assessment.FailureModes.Rows, row => row.Name == "api.stripe.com");
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData(Checkout, false)]
-    public async Task A_known_risk_is_not_the_first_fix_beside_a_new_one(string addedCode, bool hasFix)
-    {
-        using var folder = CreateDesk("").WriteTo(new TemporaryFolder(), "");
-        var baseline = Path.Join(folder.Root, "before.json");
-        await Commands.ShopFixture.RunAsync("scan", folder.Root, "-o", baseline);
-        CreateDesk("", addedCode).WriteTo(folder, "");
-
-        var (_, output, _) = await Commands.ShopFixture.RunAsync("scan", folder.Root, "--baseline", baseline);
-
-        Assert.Equal(hasFix, output.Contains("Fix first", StringComparison.Ordinal));
-    }
+    [Fact]
+    public async Task A_store_that_does_not_replicate_has_one_row() =>
+        Assert.Single((await CreateDesk(Retries).Deploy("db", 2, image: "postgres:17").ScanAsync()).FailureModes.Rows, row =>
+            row.IsRisk
+        );
 
     [Theory]
     [InlineData("{}", true)]
@@ -532,10 +453,10 @@ public sealed class FailureModeTests
             .AddFile("desk/appsettings.json", settings)
             .AddObject("postgresql.cnpg.io/v1", "Cluster", "ha", "spec: { instances: 3 }");
 
-        Assert.Equal(isAssumed, (await GetScreenAsync(system)).Contains("is assumed to use", StringComparison.Ordinal));
+        Assert.Equal(isAssumed, (await system.ScanAsync()).GetScreen().Contains("is assumed to use", StringComparison.Ordinal));
     }
 
-    private static SmallSystem CreateDesk(string options, string code = "")
+    internal static SmallSystem CreateDesk(string options, string code = "")
     {
         var loans = Enumerable.Range(1, 6).Select(i => $"""app.MapGet("/loans{i}", (Db db) => db.Set<object>().CountAsync());""");
         return new SmallSystem()
@@ -550,11 +471,6 @@ public sealed class FailureModeTests
             .Deploy("desk", 2);
     }
 
-    private static async Task<string> GetScreenAsync(SmallSystem system, string settings = "version: 1")
-    {
-        var assessment = await system.ScanAsync(Tool.Settings.SettingsReader.Read("spof.yml", settings));
-        using var text = new StringWriter { NewLine = "\n" };
-        new ScanSummaryReport(text, assessment, new(140, HasColor: false), FollowUpCommands.Default).Write();
-        return text.ToString();
-    }
+    private static async Task<string> GetTableAsync(SmallSystem system, string settings = "version: 1") =>
+        (await system.ScanAsync(Tool.Settings.SettingsReader.Read("spof.yml", settings))).GetTable();
 }

@@ -1,10 +1,9 @@
 using Spof.Analysis.Changes;
 using Spof.Model;
-using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Joins;
 
-/// <summary>Tests the model behind the failure mode table, from source files to the first screen.</summary>
+/// <summary>Tests the model behind the failure mode table, from source files to the first table.</summary>
 public sealed class PrimaryFunctionTests
 {
     private const string Providers = """
@@ -22,18 +21,16 @@ public sealed class PrimaryFunctionTests
     public async Task Providers_that_a_secret_selects_are_one_required_database() =>
         Assert.Matches(
             @"! PostgreSQL or SQL Server +GET /loans ",
-            await GetScreenAsync(CreateDesk(Providers).Deploy("desk", 2, Secrets))
+            await GetTableAsync(CreateDesk(Providers).Deploy("desk", 2, Secrets))
         );
 
     [Fact]
     public async Task A_provider_that_the_deployment_selects_is_the_only_one()
     {
-        var screen = await GetScreenAsync(
-            CreateDesk(Providers).Deploy("desk", 2, SmallSystem.FormatVariable("Store__Kind", "ms"))
-        );
+        var table = await GetTableAsync(CreateDesk(Providers).Deploy("desk", 2, SmallSystem.FormatVariable("Store__Kind", "ms")));
 
-        Assert.Matches(@"! SQL Server \(Store:Address\) +GET /loans ", screen);
-        Assert.DoesNotMatch("[?!] PostgreSQL", screen);
+        Assert.Matches(@"! SQL Server \(Store:Address\) +GET /loans ", table);
+        Assert.DoesNotMatch("[?!] PostgreSQL", table);
     }
 
     [Theory]
@@ -44,7 +41,7 @@ public sealed class PrimaryFunctionTests
         var system = CreateDesk($"builder.Configuration.AddEnvironmentVariables(\"{prefix}\");" + Providers)
             .Deploy("desk", 2, SmallSystem.FormatVariable("Desk_Store__Kind", "ms") + ", " + Secrets);
 
-        Assert.Contains(row, await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Contains(row, await GetTableAsync(system), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,7 +49,7 @@ public sealed class PrimaryFunctionTests
     {
         var system = CreateDesk($$"""if (builder.Configuration["Loans"] == "on") { {{Providers}} }""").Deploy("desk", 2, Secrets);
 
-        Assert.Contains("maybe GET /loans", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Contains("maybe GET /loans", await GetTableAsync(system), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -159,7 +156,7 @@ public sealed class PrimaryFunctionTests
             .Select(bit => $"""static Task Call{bit}() => new HttpClient().GetStringAsync("https://api.vendor{bit}.com/");""");
         var system = new SmallSystem().AddProgram("desk", "", string.Join('\n', routes.Concat(methods))).Deploy("desk", 2);
 
-        Assert.Matches(@"api.vendor0.com +128 routes", await GetScreenAsync(system));
+        Assert.Matches(@"api.vendor0.com +128 routes", await GetTableAsync(system));
     }
 
     [Fact]
@@ -181,7 +178,7 @@ public sealed class PrimaryFunctionTests
             """app.MapPost("/log", (Missing body) => new StreamReader(body.Stream).ReadToEnd());"""
         );
 
-        Assert.DoesNotContain("file server", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.DoesNotContain("file server", await GetTableAsync(system), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -202,7 +199,7 @@ public sealed class PrimaryFunctionTests
         var assessment = await system.ScanAsync();
 
         Assert.Equal(strength, assessment.System.Projects[0].Entries.Single(e => e.Kind == caller).Needs.Single().Level);
-        Assert.Contains("desk (2 routes)", GetScreen(assessment), StringComparison.Ordinal);
+        Assert.Contains("desk (2 routes)", assessment.GetTable(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -213,7 +210,7 @@ public sealed class PrimaryFunctionTests
             types: "class Query { public int Count(Db db) => db.Loans.Count(); }"
         );
 
-        Assert.Matches(@"PostgreSQL \(Main\) +.*\(2 routes\)", await GetScreenAsync(system));
+        Assert.Matches(@"PostgreSQL \(Main\) +.*\(2 routes\)", await GetTableAsync(system));
     }
 
     [Fact]
@@ -226,7 +223,7 @@ public sealed class PrimaryFunctionTests
             )
             .AddFile("desk/Pages/Bad.cshtml", "@functions {\n#if NEVER\n{{\n#endif\n}}\nConsole.WriteLine();\n}");
 
-        Assert.Contains("desk (1 route)", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Contains("desk (1 route)", await GetTableAsync(system), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -259,7 +256,7 @@ public sealed class PrimaryFunctionTests
             packages: "Microsoft.AspNetCore.Authentication.JwtBearer"
         );
 
-        Assert.Matches(@"\? id.vendor.com +sign-in", await GetScreenAsync(system));
+        Assert.Matches(@"\? id.vendor.com +sign-in", await GetTableAsync(system));
     }
 
     [Fact]
@@ -292,7 +289,7 @@ public sealed class PrimaryFunctionTests
         Assert.Equal(level, assessment.Findings.Single(f => f is { RuleId: "SPOF7001", NodeName: "side" }).Level);
         Assert.Equal(
             level == FindingLevel.Note,
-            GetScreen(assessment).Contains("Assumed not to serve users", StringComparison.Ordinal)
+            assessment.GetScreen().Contains("Assumed not to serve users", StringComparison.Ordinal)
         );
     }
 
@@ -303,12 +300,12 @@ public sealed class PrimaryFunctionTests
             .AddFile("compose.yaml", "services: { desk: { image: acme/desk, ports: ['80:80'] }, db: { image: postgres } }")
             .AddFile("phone/compose.yaml", "services: { packer: { image: acme/packer } }");
 
-        var screen = await GetScreenAsync(system);
+        var table = await GetTableAsync(system);
 
-        Assert.Equal(1, screen.Count('✖'));
-        Assert.Matches("✖ Docker host +everything +runs db, desk", screen);
-        Assert.Contains("Also found: compose:phone", screen, StringComparison.Ordinal);
-        Assert.DoesNotContain("two instances", screen, StringComparison.Ordinal);
+        Assert.Equal(1, table.Count('✖'));
+        Assert.Matches("✖ Docker host +everything +runs db, desk", table);
+        Assert.Contains("Also found: compose:phone", (await system.ScanAsync()).GetScreen(), StringComparison.Ordinal);
+        Assert.DoesNotContain("two instances", table, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -350,7 +347,7 @@ public sealed class PrimaryFunctionTests
             .AddFile("Dockerfile", "FROM sdk\nWORKDIR /src\nCOPY . .\nRUN dotnet publish desk -o /app\n")
             .AddFile("compose.yaml", "services: { alpha: { build: ., restart: always, ports: ['80:80'] } }");
 
-        Assert.Contains("Serves users: alpha (2 routes)", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Contains("Serves users: alpha (2 routes)", await GetTableAsync(system), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -366,7 +363,7 @@ public sealed class PrimaryFunctionTests
                 $"services: {{ front-desk: {{ build: ., restart: always, ports: ['80:80'], environment: [SERVER={value}] }} }}"
             );
 
-        Assert.Equal(isJoined, (await GetScreenAsync(system)).Contains("front-desk (2 routes)", StringComparison.Ordinal));
+        Assert.Equal(isJoined, (await GetTableAsync(system)).Contains("front-desk (2 routes)", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -416,7 +413,7 @@ public sealed class PrimaryFunctionTests
                     + "[{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: desk } } }] } }"
             );
 
-        Assert.Equal(isSafe, (await GetScreenAsync(system)).Contains("✓ desk"));
+        Assert.Equal(isSafe, (await GetTableAsync(system)).Contains("✓ desk"));
     }
 
     private static SmallSystem CreateDesk(string setup, string routes = "", string types = "") =>
@@ -432,12 +429,5 @@ public sealed class PrimaryFunctionTests
             )
             .AddUsings("desk", "Microsoft.EntityFrameworkCore", "Microsoft.Extensions.Options");
 
-    private static async Task<string> GetScreenAsync(SmallSystem system) => GetScreen(await system.ScanAsync());
-
-    private static string GetScreen(Assessment assessment)
-    {
-        using var text = new StringWriter { NewLine = "\n" };
-        new TextReport(text, assessment, TextDetail.Minimal).Write();
-        return text.ToString();
-    }
+    private static async Task<string> GetTableAsync(SmallSystem system) => (await system.ScanAsync()).GetTable();
 }

@@ -1,6 +1,7 @@
 using Spof.Analysis;
 using Spof.Model;
 using Spof.Reporting;
+using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Laws;
 
@@ -97,13 +98,12 @@ public sealed class OneResultTests
         {
             using var comment = new StringWriter();
             new MarkdownReport(assessment, new RunContext("1.0")).WriteSummary(comment);
-            var inRows = assessment.FailureModes.Rows.SelectMany(row => row.GetFingerprints());
-            var others = assessment
-                .UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)
-                .Select(f => f.Fingerprint)
-                .Except(inRows);
-            var riskCount = assessment.FailureModes.Rows.Count(row => row.IsRisk) + others.Count();
-            Assert.Matches(riskCount == 0 ? "^(?!.* to fix)" : $@"\b{riskCount} risks? to fix", GetScreen(assessment)[0]);
+            var risks = new RiskList(assessment).All;
+            Assert.Equal(
+                assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).Select(f => f.Fingerprint).Order(),
+                risks.SelectMany(risk => risk.Findings).Select(f => f.Fingerprint).Order()
+            );
+            Assert.Matches(risks.Count == 0 ? @"^(?!.*\d risk)" : $@"\b{risks.Count} risk", GetScreen(assessment)[0]);
             foreach (var (level, word) in new[] { (FindingLevel.Error, "error"), (FindingLevel.Warning, "warning") })
             {
                 var count = assessment.UnacceptedFindings.Count(f => f.Level == level);
@@ -139,21 +139,17 @@ public sealed class OneResultTests
 
     [Theory]
     [MemberData(nameof(Subjects))]
-    public async Task Cells_start_in_their_columns_at_any_width(string kind, string name)
+    public async Task Only_a_path_or_a_command_is_wider_than_the_screen(string kind, string name)
     {
         foreach (var assessment in await LawSubjects.LoadAsync(kind, name))
         {
-            for (var width = 50; width <= 140; width += 15)
+            for (var width = 60; width <= 140; width += 20)
             {
-                var table = GetScreen(assessment, width)
-                    .SkipWhile(line => !line.StartsWith("  If this", StringComparison.Ordinal))
-                    .TakeWhile(line => line.Length > 0)
-                    .ToList();
-                var starts = table.ConvertAll(line =>
-                    Enumerable.Range(0, line.Length).Where(i => i > 4 && line[(i - 2)..(i + 1)] is [' ', ' ', not ' '])
+                Assert.DoesNotContain(GetScreen(assessment, width), line =>
+                    line.Length > width
+                    && line.Trim().Contains(' ')
+                    && !line.TrimStart().StartsWith("'spof", StringComparison.Ordinal)
                 );
-                Assert.Empty(starts.SelectMany(line => line.Except(starts[0])));
-                Assert.DoesNotContain(table, line => line.Length > width && line[2..].Trim().Contains(' '));
             }
         }
     }
@@ -167,11 +163,7 @@ public sealed class OneResultTests
             Assert.All(assessment.Findings, finding => Assert.InRange(finding.Message.Length, 1, 200));
             Assert.All(assessment.Findings, finding => Assert.DoesNotContain('…', finding.Message));
 
-            // The gate result is line 25. Only a path, which has no spaces, may be wider than the screen.
-            var screen = GetScreen(assessment);
-            Assert.InRange(screen.Length, 1, 24);
-            Assert.All(screen, line => Assert.True(line.Length <= 100 || !line.Trim().Contains(' '), line));
-            Assert.All(screen, line => Assert.DoesNotContain('…', line));
+            Assert.InRange(GetScreen(assessment).Count(line => line is ['✖' or '!', ..]), 0, RiskList.MaxShown);
         }
     }
 
@@ -196,12 +188,7 @@ public sealed class OneResultTests
         return lost.Count();
     }
 
-    private static string[] GetScreen(Assessment assessment, int width = 100)
-    {
-        using var text = new StringWriter { NewLine = "\n" };
-        new ScanSummaryReport(text, assessment, new TerminalStyle(width, HasColor: false), FollowUpCommands.Default).Write();
-        return text.ToString().TrimEnd('\n').Split('\n');
-    }
+    private static string[] GetScreen(Assessment assessment, int width = 100) => assessment.GetScreen(width).Split('\n');
 
     private static IEnumerable<(SystemModel System, DeploymentTarget Target)> GetTargets(Assessment[] assessments) =>
         assessments.SelectMany(a => a.System.AnalyzedTargets, (a, target) => (a.System, target));

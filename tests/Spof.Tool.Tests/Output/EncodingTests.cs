@@ -15,7 +15,7 @@ public sealed class EncodingTests
         var (_, json, screen) = await SpofProcess.RunAsync(["scan", folder.Root, "--no-cache", "-o", "json=-"], locale);
 
         Assert.Contains("注文/k8s/desk.yaml", json, StringComparison.Ordinal);
-        Assert.Contains("✖ desk", screen, StringComparison.Ordinal);
+        Assert.Contains("✖ 'desk'", screen, StringComparison.Ordinal);
     }
 
     [Fact]

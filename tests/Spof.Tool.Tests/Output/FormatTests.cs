@@ -49,7 +49,7 @@ public sealed class FormatTests : IDisposable
         );
         var markdown = await RunWithMaliciousNameAsync("scan", "--format", "md", "--baseline", _shop.GetPath("empty.json"));
         var page = XElement.Parse(
-            $"<body>{Markdown.ToHtml(markdown, new MarkdownPipelineBuilder().UsePipeTables().UseAutoLinks().Build())}</body>"
+            $"<body>{Markdig.Markdown.ToHtml(markdown, new MarkdownPipelineBuilder().UsePipeTables().UseAutoLinks().Build())}</body>"
         );
 
         Assert.Empty(page.Descendants("img"));
@@ -292,16 +292,16 @@ public sealed class FormatTests : IDisposable
     }
 
     [Fact]
-    public async Task The_page_overview_lists_only_the_warnings_that_no_failure_mode_shows()
+    public async Task The_page_overview_lists_a_risk_that_no_failure_mode_shows()
     {
         await _shop.RunOnFolderAsync("baseline", "create");
         _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(0));
 
         var overview = await ReadPageDataAsync("overview", "--baseline", _shop.GetPath(".spof/baseline.json"));
 
-        var finding = Assert.Single(overview.GetProperty("urgent").EnumerateArray());
-        Assert.Equal("web error", $"{finding.GetProperty("name")} {finding.GetProperty("level")}");
-        Assert.EndsWith("so it is down.", finding.GetProperty("impact").GetString(), StringComparison.Ordinal);
+        var risk = overview.GetProperty("risks")[0];
+        Assert.Equal("error", risk.GetProperty("level").GetString());
+        Assert.EndsWith("so it is down.", risk.GetProperty("text").GetString(), StringComparison.Ordinal);
     }
 
     [Theory]

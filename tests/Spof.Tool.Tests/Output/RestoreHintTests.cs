@@ -13,7 +13,7 @@ public sealed class RestoreHintTests
     [InlineData(Call, false, false)]
     [InlineData(NoCall, true, false)]
     [InlineData(NoCall + "await Billing.MigrateAsync();", true, false)]
-    public async Task The_first_screen_asks_for_a_restore_only_if_a_route_calls_a_missing_package(
+    public async Task The_normal_report_asks_for_a_restore_only_if_a_route_calls_a_missing_package(
         string routes,
         bool hasPackage,
         bool isShown
@@ -25,7 +25,7 @@ public sealed class RestoreHintTests
             .Deploy("desk", 2)
             .WriteTo(new TemporaryFolder(), "");
 
-        var (_, text, _) = await ShopFixture.RunAsync("scan", folder.Root);
+        var (_, text, _) = await ShopFixture.RunAsync("scan", folder.Root, "-v", "normal");
 
         Assert.Equal(isShown, text.Contains("Run 'dotnet restore'", StringComparison.Ordinal));
     }

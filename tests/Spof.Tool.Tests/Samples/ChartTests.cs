@@ -129,7 +129,7 @@ public sealed class ChartTests : IDisposable
     public async Task The_summary_and_doctor_name_a_chart_dependency_that_is_not_downloaded()
     {
         _folder.WithFile("chart/Chart.yaml", "name: shop\ndependencies: [{ name: search }]\nappVersion: v1");
-        Assert.Contains("chart/Chart.yaml:2: Helm: the dependency 'search'", await ScanAsync(), StringComparison.Ordinal);
+        Assert.Contains("run 'helm dependency update chart'", await ScanAsync(), StringComparison.Ordinal);
         Assert.Contains(
             "the dependency 'search'",
             (await Commands.ShopFixture.RunAsync("doctor", "--path", _folder.Root)).Out,

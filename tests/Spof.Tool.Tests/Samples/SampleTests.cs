@@ -45,7 +45,12 @@ public sealed class SampleTests
     [Fact]
     public async Task The_routes_of_a_service_are_counted_on_one_line()
     {
-        var (_, screen, _) = await Commands.ShopFixture.RunAsync("scan", Repository.GetSamplePath("ResilientShop"));
+        var (_, screen, _) = await Commands.ShopFixture.RunAsync(
+            "scan",
+            Repository.GetSamplePath("ResilientShop"),
+            "-v",
+            "normal"
+        );
 
         Assert.Matches(@"\nServes users: storefront \(6 routes\)", screen);
         Assert.DoesNotContain("/carts", screen, StringComparison.Ordinal);

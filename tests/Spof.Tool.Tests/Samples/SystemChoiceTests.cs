@@ -112,7 +112,12 @@ public sealed class SystemChoiceTests : IDisposable
 
         var (code, output, _) = await Commands.ShopFixture.RunAsync("scan", _folder.Root);
         Assert.Equal(0, code);
-        Assert.Contains("Also found: compose:tests (select with --target)", output, StringComparison.Ordinal);
+        Assert.Contains("No production deployment was found.", output, StringComparison.Ordinal);
+        Assert.Contains(
+            "compose:tests (select with --target)",
+            (await Commands.ShopFixture.RunAsync("doctor", "--path", _folder.Root)).Out,
+            StringComparison.Ordinal
+        );
         Assert.Equal(
             3,
             (await Commands.ShopFixture.RunAsync("fail", "stub", "--expect", "survive", "--path", _folder.Root)).Code

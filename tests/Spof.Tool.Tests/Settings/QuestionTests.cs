@@ -19,17 +19,17 @@ public sealed class QuestionTests : IDisposable
 
     [Theory]
     [InlineData("prices", "[✖!] prices +GET /rates +1 instance")]
-    [InlineData("An outside server with no failover", @"[✖!] API \(Feed\) +GET /rates +no failover")]
-    [InlineData("An outside server with automatic failover", @"! API \(Feed\) +calls during a failover +no retries ")]
+    [InlineData("An outside server with no failover", "[✖!] Feed +GET /rates +no failover")]
+    [InlineData("An outside server with automatic failover", "! Feed +calls during a failover +no retries ")]
     [InlineData("Production does not use it", @"^(?![\s\S]*Feed)")]
-    [InlineData("I don't know", @"! API \(Feed\) +GET /rates +no retries; failover\?")]
+    [InlineData("I don't know", @"! Feed +GET /rates +no retries; failover\?")]
     public async Task The_server_of_an_address_affects_only_the_routes_that_call_it(string answer, string row) =>
         Assert.Matches(row, await AnswerAsync(CreateDesk().Deploy("desk", 2).Deploy("prices", 1), answer));
 
     [Theory]
     [InlineData("One", "[✖!] desk +everything +1 instance")]
     [InlineData("Two or more", "✓ desk +everything")]
-    [InlineData("No failover", @"[✖!] API \(Feed\) +GET /rates +no failover")]
+    [InlineData("No failover", "[✖!] Feed +GET /rates +no failover")]
     public async Task Answers_apply_to_a_program_without_deployment_files(string answer, string row) =>
         Assert.Matches(row, await AnswerAsync(CreateDesk(), answer));
 
@@ -43,7 +43,7 @@ public sealed class QuestionTests : IDisposable
         );
 
         Assert.Equal("program:desk", _asked[0].Id);
-        Assert.Contains(_asked, question => question.Id == "address:API (Feed)");
+        Assert.Contains(_asked, question => question.Id == "address:Feed");
         Assert.Matches("[✖!] alpha +everything", table);
     }
 
@@ -115,8 +115,8 @@ public sealed class QuestionTests : IDisposable
 
     [Theory]
     [InlineData("targets: [gone]", "matches no deployment")]
-    [InlineData("addresses: [{ match: 'API (Old)', server: none }]", "is not an unresolved address")]
-    [InlineData("addresses: [{ match: 'API (Feed)', server: gone }]", "'gone' matches nothing")]
+    [InlineData("addresses: [{ match: 'Old', server: none }]", "is not an unresolved address")]
+    [InlineData("addresses: [{ match: 'Feed', server: gone }]", "'gone' matches nothing")]
     [InlineData("nodes: [{ match: desk, replicas: 3 }]", "replica count of 1 there, not 3")]
     [InlineData("programs: [{ project: desk, runsIn: none }]", "'desk' runs desk there")]
     public async Task A_stale_or_contradicted_answer_is_reported_with_its_line(string setting, string text)
@@ -171,7 +171,8 @@ public sealed class QuestionTests : IDisposable
         var result = await questionnaire.RunAsync(await draft.ScanAsync(progress: null, token));
 
         Assert.Empty(result.System.Remarks);
-        return output.ToString().TrimEnd().Split("\n\n")[^1];
+        Assert.Contains(result.GetScreen(TerminalStyle.Plain.Width).Split('\n')[0], output.ToString(), StringComparison.Ordinal);
+        return result.GetTable();
 
         Task<List<Choice>> Ask(Question question)
         {

@@ -335,6 +335,8 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
             new(key, $"arm:{resource.Type}/{name}", resource.Type, label, resource.At ?? _call.At!, body)
             {
                 ExistenceUncertainty = existenceUncertainty,
+                IsLabelParameter = unknownInName is not null,
+                SymbolicName = resource.SymbolicName.Split("::")[^1] is [>= 'A', ..] symbol ? symbol : null,
                 ResourceGroup = _call.ResourceGroupName.Text,
                 GetModuleCalls = GetModuleCalls,
             }

@@ -57,6 +57,10 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
     /// <summary>Gets the part of the resource's name that could be evaluated, or else its label in the template or its service.</summary>
     public string DisplayName => Symbols.GetDisplayName(this["name"].Text) is { Length: > 1 } name ? name : Label;
 
+    /// <summary>Gets the name for reports: the <see cref="DisplayName"/>, unless that is only the name of a parameter.</summary>
+    public string ComponentName =>
+        resource.IsLabelParameter && DisplayName == resource.Label ? resource.SymbolicName ?? CatalogEntry.Service : DisplayName;
+
     /// <summary>A template that only passes on a parameter called <c>name</c> does not say what the resource is.</summary>
     private string Label => resource.Label == "name" ? CatalogEntry.Service : Symbols.GetDisplayName(resource.Label);
 

@@ -118,7 +118,7 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             return new(name, ns is not null && PipelineTokens.IsKnown(ns) ? ns : null, values)
             {
                 HasMissingValuesFile = FindMissingFiles(resolution)
-                    .Any(file => PipelineTokens.IsKnown(file) && !IsSecretsFile(file)),
+                    .Any(file => PipelineTokens.IsKnown(file) && !HelmValues.IsSecretsFile(file)),
             };
         }
 
@@ -154,12 +154,9 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
     private IEnumerable<string> FindMissingFiles(StepPathResolution resolution) =>
         command.ValuesFiles.Where(word => !resolution.PathsByArgument.ContainsKey(word) && !IsHereDocument(word));
 
-    private static bool IsSecretsFile(string valuesFile) => valuesFile.Contains("secret", StringComparison.OrdinalIgnoreCase);
-
     private IEnumerable<Gap> FindGaps(StepPathResolution resolution)
     {
-        // Pipelines often generate their secrets file, so a missing one is not an error.
-        var missingFilesByIsSecret = FindMissingFiles(resolution).ToLookup(IsSecretsFile);
+        var missingFilesByIsSecret = FindMissingFiles(resolution).ToLookup(HelmValues.IsSecretsFile);
         if (DescribeUnresolvedInput(missingFilesByIsSecret.Contains(false)) is { } reason)
         {
             yield return new Gap(
@@ -171,7 +168,7 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
 
         if (missingFilesByIsSecret.Contains(true))
         {
-            yield return new Gap(step.At, "Helm: the referenced secrets file is not in the scanned files.");
+            yield return HelmValues.CreateMissingSecretsGap(step.At);
         }
 
         if (command.HasUnknownOptions)

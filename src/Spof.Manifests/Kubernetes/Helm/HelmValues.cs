@@ -14,6 +14,13 @@ internal static partial class HelmValues
     /// </summary>
     public static string[] SetOptionNames { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
 
+    /// <summary>Returns true for the conventional name of a values file with secrets.</summary>
+    public static bool IsSecretsFile(string path) => path.Contains("secret", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Creates the gap for a missing secrets file. It is no error, because such files are kept out of Git.</summary>
+    public static Gap CreateMissingSecretsGap(SourcePosition at) =>
+        new(at, "Helm: the referenced secrets file is not in the scanned files.");
+
     /// <summary>Returns a new map in which later layers override earlier ones. Maps are merged; lists are replaced.</summary>
     public static Value Merge(params IEnumerable<Value> layers)
     {

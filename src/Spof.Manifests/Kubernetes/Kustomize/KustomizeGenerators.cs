@@ -36,6 +36,14 @@ internal sealed class KustomizeGenerators(
 
     public void GenerateConfigMapOrSecret(string kind, Value entry)
     {
+        if (kind == "Secret" && FindMissingFile(entry) is { } missing)
+        {
+            // Such files are usually kept out of Git. A Secret with only some of its keys would make the others look unset.
+            resources.RemoveAll(r => r.Node.ObjectKind == kind && r.Node["metadata"]["name"].Text == entry["name"].Text);
+            rendering.Gaps.Add(new Gap(missing.At!, "Kustomize: this file of a Secret is not in the scanned files."));
+            return;
+        }
+
         var pairs = ReadKeyValuePairs(entry);
         var data = Value.CreateMap(kind == "Secret" ? pairs.Select(pair => (pair.Key, EncodeBase64(pair.Value))) : pairs);
         var options = HelmValues.Merge(kustomization["generatorOptions"], entry["options"]);
@@ -108,6 +116,16 @@ internal sealed class KustomizeGenerators(
 
     private static Value CreateMapWithoutEmptyValues(params (string Key, Value Value)[] entries) =>
         Value.CreateMap(entries.Where(e => e.Value.IsTruthy()));
+
+    private Value? FindMissingFile(Value entry) =>
+        entry["envs"]
+            .Items.Append(entry["env"])
+            .Concat(entry["files"].Items)
+            .FirstOrDefault(source =>
+                RepositoryPath.Resolve(folder, source.Text?.Split('=', 2)[^1] ?? "") is { } path
+                && source is { Text: not null, At: not null }
+                && !rendering.Files.Contains(path)
+            );
 
     /// <summary>Reads a generator's key-value pairs. Quotes are removed from literals but kept in env files.</summary>
     private IEnumerable<(string Key, Value Value)> ReadKeyValuePairs(Value entry) =>

@@ -44,6 +44,9 @@ const createIcon = kind => createSvgElement('svg', { class: 'icon', viewBox: '0 
 /** Inserts line break opportunities after the separators in a name, so that it does not wrap within a word. */
 const addWordBreaks = name => name.split(/(?<=[._/:])|(?<=[a-z]{3})(?=[A-Z])/).flatMap((word, i) => i ? [h('wbr'), word] : [word]);
 
+/** Lets a text wrap only at its spaces, so that no name breaks at a hyphen. Only a word that is wider than its container breaks. */
+const keepWordsWhole = text => text.split(/( )/).map(word => /\w[-/]/.test(word) ? h('span.word', word) : word);
+
 /** Creates a badge that shows a state by shape, label and color. */
 const createBadge = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
 

@@ -149,26 +149,29 @@ const createServiceTable = size => h('section.sheet', h('h2', 'Services'), h('p.
   target.services.length ? createPagedList('div.services', target.services, createServiceRow, size) : h('p', 'No service was found.'),
   target.serviceCount > target.services.length && h('p.faint', `These are the first ${target.services.length} of ${target.serviceCount}. "spof routes" lists all of them.`));
 
-const createUrgentRow = finding => h('li',
-  h('div.bar', h('b', addWordBreaks(finding.name)), createBadge(finding.level, finding.level)), h('p', finding.impact), h('p.faint', finding.action),
-  h('div.row.controls', target.nodes.has(finding.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(finding.node), { class: 'link' }),
-    createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: finding.node }), { class: 'link' })));
+const createRiskRow = risk => h('li',
+  h('div.bar', createBadge(risk.level, risk.level), h('small', risk.rule)), h('p', keepWordsWhole(risk.text)),
+  risk.lines.map(([at, text]) => h('code', h('span.faint', addWordBreaks(at)), '  ', text)), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
+  h('div.row.controls', target.nodes.has(risk.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(risk.node), { class: 'link' }),
+    createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: risk.node }), { class: 'link' })));
+
+const createRiskList = size => target.risks.length > 0 && h('section.sheet', h('h2', 'Risks'), createPagedList('ol.risks', target.risks, createRiskRow, size));
 
 const STATUS_TONES = { question: 'open', accepted: 'note', safe: 'up' };
 
 function createFailureModeRow(mode) {
-  const tone = STATUS_TONES[mode.status] ?? mode.status, name = addWordBreaks(mode.name);
+  const tone = STATUS_TONES[mode.status] ?? mode.status, name = keepWordsWhole(mode.name);
   return h('tr',
     h('td', createBadge(tone, mode.status), h('p', target.nodes.has(mode.node) ? createButton(undefined, name, () => simulateFailure(mode.node), { class: 'link', title: 'Simulate failure' }) : name)),
-    h('td', { 'data-label': 'Users lose' }, mode.loss, h(`progress.share.${tone}`, { value: mode.share, 'aria-label': 'Share of the primary function' })),
-    h('td', { 'data-label': 'Why' }, addWordBreaks(mode.why)),
-    h('td', { 'data-label': 'Fix' }, addWordBreaks(mode.fix ?? ''),
-      mode.at && h('p', createButton(undefined, addWordBreaks(mode.at.split('/').at(-1)), () => navigate({ tab: 'findings', about: mode.about }), { class: 'link', title: mode.at }))));
+    h('td', { 'data-label': 'Users lose' }, keepWordsWhole(mode.loss), h(`progress.share.${tone}`, { value: mode.share, 'aria-label': 'Share of the primary function' })),
+    h('td', { 'data-label': 'Why' }, keepWordsWhole(mode.why)),
+    h('td', { 'data-label': 'Fix' }, keepWordsWhole(mode.fix ?? ''),
+      mode.at && h('p', createButton(undefined, keepWordsWhole(mode.at.split('/').at(-1)), () => navigate({ tab: 'findings', about: mode.about }), { class: 'link', title: mode.at }))));
 }
 
 function createFailureModeTable(size) {
   const body = h('tbody'), more = appendPaged(body, target.failureModes, createFailureModeRow, size);
-  return h('section.sheet.modes', h('h2', 'Risks, then questions, by their loss'), h('p.faint', `Serves users: ${target.servedBy}`),
+  return h('section.sheet.modes', h('h2', 'Components by their loss'), h('p.faint', `Serves users: ${target.servedBy}`),
     h('table', h('thead', h('tr', ['If this fails', 'Users lose', 'Why', 'Fix'].map(name => h('th', { scope: 'col' }, name)))), body), more,
     target.unresolvedCalls && h('p.faint', target.unresolvedCalls));
 }
@@ -187,9 +190,9 @@ function createPrimaryMap() {
 }
 
 const createServicesTab = () => h('div.stack',
-  target.failureModes.length > 0 && h('div.overview.even', createFailureModeTable(8), createPrimaryMap()),
-  h(target.urgent.length ? 'div.overview' : 'div', createServiceTable(20),
-    target.urgent.length > 0 && h('section.sheet', h('h2', 'Other errors and warnings'), createPagedList('ol.urgent', target.urgent, createUrgentRow, 8))));
+  h(target.risks.length ? 'div.overview.even' : 'div', createRiskList(10),
+    target.failureModes.length > 0 && h('div.stack', createFailureModeTable(8), createPrimaryMap())),
+  createServiceTable(20));
 
 const formatFixTitle = one => `${target.nodes.get(one.node)?.name ?? one.id}: ${one.text}`;
 
@@ -320,7 +323,7 @@ function render() {
 addEventListener('popstate', render);
 addEventListener('afterprint', render);
 addEventListener('beforeprint', () => getById('content').replaceChildren(h('div.stack',
-  createFailureModeTable(Infinity), createServiceTable(Infinity),
+  createRiskList(Infinity), createFailureModeTable(Infinity), createServiceTable(Infinity),
   h('section.sheet', h('h2', 'Placement'), createMap('domains', getAffectedComponents())), outcome && createImpactPanel(getAffectedComponents()),
   h('section.sheet', h('h2', 'Errors and warnings'), target.findings.filter(f => f.level !== 'note').map(f => createFindingRow(f, true))),
   ['load', 'budget', 'accepted', 'coverage'].map(tab => createTables(tab, Infinity)))));

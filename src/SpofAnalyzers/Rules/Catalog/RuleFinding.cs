@@ -126,10 +126,10 @@ internal sealed record RuleFinding(
     /// Formats the message within <see cref="DiagnosticMessageFormatter.MaxLength"/> characters. Returns an empty string for a
     /// finding about a connection that depends on the deployment, because the message arguments come from the deployment files.
     /// </summary>
-    public string FormatMessage() =>
-        this is { DependsOnDeployment: true, Connection: not null }
-            ? ""
-            : DiagnosticMessageFormatter.Format(Rule.MessageFormat.ToString(CultureInfo.InvariantCulture), Arguments);
+    public string FormatMessage() => DiagnosticMessageFormatter.Format(GetMessageFormat(), Arguments);
+
+    /// <summary>Formats the problem and the consequence of the message, without a limit on their length.</summary>
+    public string FormatStatement() => DiagnosticMessageFormatter.FormatStatement(GetMessageFormat(), Arguments);
 
     /// <summary>Returns a text that is equal for the same finding in different compilations.</summary>
     public string FormatKey() => $"{Rule.Id} {Severity} {Location.GetLineSpan()} {FormatMessage()}";
@@ -154,4 +154,9 @@ internal sealed record RuleFinding(
 
     private static bool ContainsLocation(Compilation compilation, Location location) =>
         location.SourceTree is not { } tree || compilation.ContainsSyntaxTree(tree);
+
+    private string GetMessageFormat() =>
+        this is { DependsOnDeployment: true, Connection: not null }
+            ? ""
+            : Rule.MessageFormat.ToString(CultureInfo.InvariantCulture);
 }

@@ -1,0 +1,301 @@
+using Spof.Reporting;
+using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Joins;
+
+namespace Spof.Tool.Tests.Output;
+
+/// <summary>Tests the sentences, the quoted lines and the names of the first screen, from source files.</summary>
+public sealed class RiskTests
+{
+    private const string Route = """app.MapGet("/", () => 1);""";
+    private const string Connect = """var redis = StackExchange.Redis.ConnectionMultiplexer.Connect("cache");""";
+
+    [Fact]
+    public async Task Single_instances_share_a_block_and_keep_their_own_fixes()
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddAuthentication().AddCookie();", Route)
+            .Deploy("desk", 1)
+            .Deploy("game", 1)
+            .AddObject(
+                "networking.k8s.io/v1",
+                "Ingress",
+                "game",
+                "spec: { defaultBackend: { service: { name: game, port: { number: 80 } } } }"
+            );
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Matches(
+            @"✖ 'desk' \(1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
+            screen
+        );
+        Assert.Contains("Fix for 'desk': move the Data Protection keys", screen, StringComparison.Ordinal);
+        Assert.Contains("Fix for 'game': run two instances", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", " for 30 s")]
+    [InlineData(", periodSeconds: 4", " for 12 s")]
+    [InlineData(", periodSeconds: $(PERIOD)", "")]
+    public async Task A_liveness_probe_is_quoted_with_the_check_that_fails_it(string timing, string duration)
+    {
+        var screen = await GetScreenAsync(CreateProbedDesk(timing));
+
+        Assert.Contains($"! If 'db' is down{duration}, every instance of 'desk' is restarted", screen, StringComparison.Ordinal);
+        Assert.Matches("  k8s/desk.yaml:9  livenessProbe: /alive\n  desk/Program.cs:2  .*AddDbContextCheck", screen);
+    }
+
+    [Fact]
+    public async Task The_reports_use_the_sentences_of_the_screen()
+    {
+        const string Sentence = "is down for 30 s, every instance of";
+        using var folder = CreateProbedDesk("").WriteTo(new TemporaryFolder(), "");
+
+        await ShopFixture.RunAsync(
+            "scan",
+            folder.Root,
+            "-o",
+            folder["a.sarif"],
+            "-o",
+            $"comment={folder["a.md"]}",
+            "-o",
+            folder["a.json"]
+        );
+
+        Assert.Matches($"{Sentence} .* Fix: point the liveness probe", await ReadAsync(folder["a.sarif"]));
+        Assert.Matches(
+            $"{Sentence} .*\n\n- `k8s/desk.yaml:9` .*\n.*\n- Fix.* point the liveness probe",
+            await ReadAsync(folder["a.md"])
+        );
+        var (_, stored, _) = await ShopFixture.RunAsync("scan", "--from", folder["a.json"]);
+        Assert.Matches($@"{Sentence}[^✖!]*livenessProbe: /alive", stored);
+
+        static Task<string> ReadAsync(string path) => File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
+    }
+
+    [Fact]
+    public async Task A_cache_that_only_startup_requires_is_quoted_with_the_call()
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", Connect, Route, "", "StackExchange.Redis")
+            .Deploy("desk", 2)
+            .Deploy("cache", 1, image: "redis");
+
+        Assert.Matches(
+            "No route is known to require it, but desk cannot start without it.*\n  desk/Program.cs:2  .*Connect.*\n  k8s/cache.yaml:5  replicas: 1",
+            await GetScreenAsync(system)
+        );
+    }
+
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(0, false)]
+    public async Task A_cache_is_called_optional_only_if_few_routes_require_it(int otherRoutes, bool isOptional)
+    {
+        var routes = Enumerable.Range(1, otherRoutes).Select(i => $"""app.MapGet("/{i}", () => 1);""");
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                Connect,
+                """app.MapGet("/top", () => redis.GetDatabase().StringGetAsync("a"));""" + string.Concat(routes),
+                "",
+                "StackExchange.Redis"
+            )
+            .Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Contains("SPOF2008", screen, StringComparison.Ordinal);
+        Assert.Equal(isOptional, screen.Contains("Only 1 route is known to require 'Redis (cache)'", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Replicas_that_are_replaced_at_once_are_quoted_with_the_strategy()
+    {
+        var system = new SmallSystem();
+        new SmallSystem()
+            .Deploy("desk", 3)
+            .WriteTo(
+                (path, text) =>
+                    system.AddFile(
+                        path,
+                        text.Replace("  selector: { match", "  strategy: { type: Recreate }\n  selector: { match")
+                    )
+            );
+
+        Assert.Matches(
+            "'desk' runs 3 instances, but an update replaces all at once.*\n  k8s/desk.yaml:6  .*Recreate.*\n  k8s/desk.yaml:5  replicas: 3",
+            await GetScreenAsync(system)
+        );
+    }
+
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(1, false)]
+    public async Task A_client_without_retries_contradicts_only_a_standby(int instances, bool hasStandby)
+    {
+        var system = FailureModeTests
+            .CreateDesk("")
+            .AddFile("desk/appsettings.json", """{ "Main": "Host=ha-rw" }""")
+            .AddObject("postgresql.cnpg.io/v1", "Cluster", "ha", $"spec: {{ instances: {instances} }}");
+
+        var block = (await GetScreenAsync(system))
+            .Split("\n\n")
+            .Single(text => text.Contains("SPOF2003", StringComparison.Ordinal));
+
+        Assert.Equal(hasStandby, block.StartsWith("! 'ha' has a standby, but", StringComparison.Ordinal));
+        Assert.Equal(hasStandby, block.Contains("k8s/Cluster-ha.yaml:4", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_quoted_line_shows_no_secret()
+    {
+        const string Setup = """StackExchange.Redis.ConnectionMultiplexer.Connect("cache,password=plain-example");""";
+
+        var screen = await GetScreenAsync(
+            new SmallSystem().AddProgram("desk", Setup, Route, "", "StackExchange.Redis").Deploy("desk", 2)
+        );
+
+        Assert.Contains("ConnectionMultiplexer.Connect(", screen, StringComparison.Ordinal);
+        Assert.DoesNotContain("plain-example", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("login.microsoftonline.com", "Fix: use a second identity provider")]
+    [InlineData("api.stripe.com", "Fix: add a fallback (store the order")]
+    [InlineData("graph.microsoft.com", "Fix: add a fallback (queue or cached response)")]
+    public async Task The_fix_fits_the_purpose_of_a_third_party(string host, string fix)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "", $"""app.MapPost("/", () => new HttpClient().PostAsync("https://{host}/a", null));""")
+            .Deploy("desk", 2);
+
+        Assert.Contains(fix, await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""app.MapGet("/", () => source.OpenConnectionAsync());""", false)]
+    [InlineData("""app.MapGet("/", async () => { try { await source.OpenConnectionAsync(); } catch { } });""", true)]
+    public async Task A_start_without_a_database_is_advised_only_if_no_route_requires_it(string route, bool isAdvised)
+    {
+        const string Setup = """var source = Npgsql.NpgsqlDataSource.Create("Host=db"); await source.OpenConnectionAsync();""";
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, route + """app.MapGet("/open", () => 1);""", "", "Npgsql")
+            .Deploy("desk", 2)
+            .Deploy("db", 1, image: "postgres:17");
+
+        var finding = Assert.Single((await system.ScanAsync()).Findings, f => f is { RuleId: "SPOF7001", NodeName: "db" });
+
+        Assert.Equal(isAdvised, finding.Fix.Contains("start without", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("typeof(Sync).FullName ?? nameof(Sync)", "'Sync'")]
+    [InlineData("\"rates\"", "'rates'")]
+    public async Task A_client_is_named_by_its_name_and_not_by_an_expression(string name, string expected)
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                $"""builder.Services.AddHttpClient({name}, c => c.BaseAddress = new Uri(File.ReadAllText("a")));""",
+                $"""app.MapGet("/", (IHttpClientFactory f) => f.CreateClient({name}).GetStringAsync("a"));""",
+                "class Sync;"
+            )
+            .Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Contains($"! {expected} calls", screen, StringComparison.Ordinal);
+        Assert.Contains($"failover for {expected} (", screen, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_resource_whose_name_is_a_parameter_has_its_symbolic_name()
+    {
+        const string Template = """
+            param appName string
+            resource plan 'Microsoft.Web/serverfarms@2023-01-01' = { name: 'plan', sku: { name: 'P1v3', capacity: 1 } }
+            resource portal 'Microsoft.Web/sites@2023-01-01' = { name: appName, properties: { serverFarmId: plan.id } }
+            """;
+
+        var screen = await GetScreenAsync(new SmallSystem().AddFile("main.bicep", Template));
+
+        Assert.Contains("'portal' runs 1 instance", screen, StringComparison.Ordinal);
+        Assert.DoesNotContain("appName", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/find={text}&top={count}", "This affects GET /find={text}&top={count}.")]
+    [InlineData("/hooks/k3J9x7Qw2Zp5Lm8Rt4Vb", "This affects 1 route.")]
+    public async Task A_route_is_shown_whole_or_counted(string template, string sentence)
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "",
+                $"""app.MapGet("{template}", () => new HttpClient().GetStringAsync(builder.Configuration["Feed"]));"""
+            )
+            .Deploy("desk", 2);
+
+        Assert.Contains(sentence, await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Route, false)]
+    [InlineData("""app.MapGet("/", () => new HttpClient().GetStringAsync(builder.Configuration["DOCS_URL"]));""", true)]
+    public async Task A_setting_is_a_component_only_if_a_call_uses_it(string route, bool isUsed)
+    {
+        const string Host = "docs.vendor.com";
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddUnknown();", route, "", "Acme.Unknown")
+            .Deploy("desk", 2, SmallSystem.FormatVariable("DOCS_URL", $"https://{Host}"))
+            .ScanAsync();
+
+        var checks = DoctorChecks
+            .CheckSystem(assessment.System, FollowUpCommands.Default)
+            .Where(check => check.Name == "addresses");
+
+        Assert.Equal(isUsed, assessment.GetScreen().Contains(Host, StringComparison.Ordinal));
+        Assert.Equal(isUsed, new ComponentMap(assessment.System.Targets[0]).Components.Any(c => c.Name == Host));
+        Assert.Equal(
+            !isUsed,
+            checks.SelectMany(check => check.Details).Any(text => text.StartsWith(Host, StringComparison.Ordinal))
+        );
+    }
+
+    [Theory]
+    [InlineData("secretGenerator: [{ name: db, envs: [db.env] }]", false)]
+    [InlineData("secretGenerator: [{ name: db, files: [key=tls.key] }]", false)]
+    [InlineData("configMapGenerator: [{ name: db, envs: [db.env] }]", true)]
+    public async Task A_missing_file_of_a_secret_is_not_invalid_input(string generator, bool isInvalid)
+    {
+        var system = new SmallSystem()
+            .Deploy("desk", 1)
+            .AddFile("k8s/kustomization.yaml", $"resources: [desk.yaml]\n{generator}");
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Contains(
+            $"{(isInvalid ? "Invalid input" : "Not read")}: k8s/kustomization.yaml:2",
+            screen,
+            StringComparison.Ordinal
+        );
+    }
+
+    private static SmallSystem CreateProbedDesk(string timing) =>
+        new SmallSystem()
+            .AddProgram(
+                "desk",
+                """builder.Services.AddDbContext<Db>(o => o.UseNpgsql("Host=db")).AddHealthChecks().AddDbContextCheck<Db>();""",
+                """app.MapHealthChecks("/alive");""" + Route,
+                "class Db(DbContextOptions<Db> options) : DbContext(options);",
+                "Npgsql.EntityFrameworkCore.PostgreSQL",
+                "Microsoft.Extensions.Diagnostics.HealthChecks.EntityFrameworkCore"
+            )
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore")
+            .Deploy("desk", 2, $"livenessProbe: {{ httpGet: {{ path: /alive, port: 80 }}{timing} }}")
+            .Deploy("db", 1, image: "postgres:17");
+
+    private static async Task<string> GetScreenAsync(SmallSystem system) => (await system.ScanAsync()).GetScreen();
+}
