@@ -175,7 +175,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             _ when !onlyPrimaryFails && RequiresEveryStandby(component) => Remedy.AddSpareStandby,
             { InstanceFix: not null } => _redundancyFixes.CreateFix(component),
             _ when onlyPrimaryFails => Fixes.EnableAutomaticFailover,
-            { Kind: ComponentKind.ThirdParty, BackingStore: null } => Fixes.GetFallbackFix(component),
+            { Kind: ComponentKind.ThirdParty, BackingStore: null } => Fixes.GetFallbackFix(index.Target, component),
             { Kind: ComponentKind.ThirdParty } => Fixes.EnableManagedStandby,
             { Replication: ReplicationStyle.Unknown, Instances.Min: > 1 } => Fixes.ConfigureReplication,
             { Instances.Min: > 1 } => Fixes.ReplicateShards,
@@ -188,7 +188,7 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     {
         if (SingleFailureRule.IsExternallyHostedService(component))
         {
-            return Fixes.GetFallbackFix(component);
+            return Fixes.GetFallbackFix(index.Target, component);
         }
 
         if (!IsConfirmedDependency(component))

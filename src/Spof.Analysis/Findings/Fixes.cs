@@ -142,6 +142,11 @@ internal static class Fixes
         "Nothing can replace a sign-in or a new token. Longer sessions and reused tokens limit the outage, but delay a revocation."
     );
 
+    public static readonly Remedy ReplaceCaptcha = new(
+        "Add a fallback for the CAPTCHA (a rate limit or a manual review).",
+        "Do not accept unchecked requests without a limit, because an attacker can provoke the fallback."
+    );
+
     public static readonly Remedy ChargeLater = new(
         "Add a fallback (store the order, and charge it later).",
         "Send an idempotency key, so that a repeated request does not pay twice. Test the fallback regularly."
@@ -228,6 +233,14 @@ internal static class Fixes
     /// <summary>Returns the fix for an update that stops all instances.</summary>
     public static Remedy GetRollingUpdateFix(Component component, TargetKind platform)
     {
+        if (component is { Kind: ComponentKind.Workload, Relocation: RelocationPolicy.WithVolume })
+        {
+            return MoveDataOffVolume with
+            {
+                Change = "Move the data from the volume to a database or object store, then use a rolling update.",
+            };
+        }
+
         if (component.Cloud is not null)
         {
             return new("Set the minimum healthy percent to 100 and the maximum to 200.", SideBySideVersionsCaution);
@@ -284,13 +297,25 @@ internal static class Fixes
         };
 
     /// <summary>Returns the fix that lets callers work without a service that somebody else runs.</summary>
-    public static Remedy GetFallbackFix(Component service) =>
-        service switch
+    public static Remedy GetFallbackFix(DeploymentTarget target, Component service)
+    {
+        var calls = target.Dependencies.Where(d => d.Targets.Contains(service.Id)).ToList();
+        return service switch
         {
-            { IsIdentityProvider: true } => AddSecondIdentityProvider,
+            // OAuth 2.0 providers and CAPTCHA services name their endpoints alike.
+            _ when service.IsIdentityProvider || calls.Exists(call => HasEndpoint(call, "/token")) => AddSecondIdentityProvider,
+            _ when calls.Exists(call => HasEndpoint(call, "/siteverify")) => ReplaceCaptcha,
             { Technology: "payments" } => ChargeLater,
+            _ when calls.Count > 0 && calls.TrueForAll(IsFromProxy) => GetSingleInstanceFix(ComponentKind.Route),
             _ => AddFallback,
         };
+
+        static bool HasEndpoint(Dependency call, string suffix) =>
+            (call.AddressPath ?? call.BasePath)?.EndsWith(suffix, StringComparison.OrdinalIgnoreCase) == true;
+
+        bool IsFromProxy(Dependency call) =>
+            target.Components.Any(c => c.Id == call.From && c is { Kind: ComponentKind.Route, PartOf: null });
+    }
 
     public static Remedy GetSecondProviderFix(Component service) =>
         service.IsIdentityProvider ? AddSecondIdentityProvider : AddSecondProvider;

@@ -36,7 +36,7 @@ internal static class Messages
     {
         var consequence = DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
         var retries = finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null;
-        string?[] sentences = [finding.Message, consequence, retries];
+        string?[] sentences = [finding.Message, retries, consequence];
         return string.Join(' ', sentences.OfType<string>());
     }
 

@@ -27,7 +27,7 @@ internal sealed class HardDependencyAnalysis
     /// <summary>Returns true for a cache whose callers have no other source for its data.</summary>
     public bool IsCacheWithOnlyCopy(int component)
     {
-        if (_index.Components[component].Kind != ComponentKind.Cache)
+        if (_index.Components[component] is not ({ Kind: ComponentKind.Cache } or { BackingStore: ComponentKind.Cache }))
         {
             return false;
         }
@@ -55,7 +55,7 @@ internal sealed class HardDependencyAnalysis
 
     private bool CanHoldData(int component) =>
         component < 0
-        || _index.Components[component].Kind
+        || (_index.Components[component].BackingStore ?? _index.Components[component].Kind)
             is not (ComponentKind.Cache or ComponentKind.Broker or ComponentKind.IdentityProvider);
 
     private HashSet<int> FindConfirmedComponents()

@@ -122,7 +122,7 @@ internal sealed class FixCatalog
             || (kind == ComponentKind.Cache && !_redundancyFixes.HoldsOnlyCopy(component));
         if (allowsFallback && callers.Any(d => d.Phase != UsagePhases.Startup))
         {
-            var remedy = kind == ComponentKind.Cache ? Fixes.TreatCacheErrorAsMiss : Fixes.GetFallbackFix(component);
+            var remedy = kind == ComponentKind.Cache ? Fixes.TreatCacheErrorAsMiss : Fixes.GetFallbackFix(_target, component);
             yield return CreateFix(FixKind.Fallback, component, remedy, target => TargetTransforms.AddFallback(target, id));
         }
 
@@ -249,9 +249,16 @@ internal sealed class FixCatalog
         if (stateful.Length > 0)
         {
             var names = Messages.FormatNames([.. stateful.Select(c => $"'{c.Name}'")]);
+            var examples = Messages.FormatNames([
+                .. stateful
+                    .SelectMany(_processState.GetScaleOutBlockers)
+                    .Where(b => b.Kind != ScaleOutBlockerKind.Migration)
+                    .Select(b => b.Name)
+                    .Distinct(),
+            ]);
             remedy = remedy with
             {
-                Change = $"Move the state of {names} to a shared store, then {Phrases.Uncapitalize(remedy.Change)}",
+                Change = $"Move the state of {names} ({examples}) to a shared store, then {Phrases.Uncapitalize(remedy.Change)}",
             };
         }
 

@@ -94,11 +94,12 @@ internal sealed class InMemoryStateRule : ISystemRule
         }
 
         var problem = mayRunSeveralInstances
-            ? $"'{component.Name}' runs {component.Instances} instances with in-memory state. Their results differ, and a failure loses"
-            : $"'{component.Name}' keeps state in memory. It cannot scale out, and a restart loses";
+            ? $"'{component.Name}' runs {component.Instances} instances, but each has its own {state.Name} in memory."
+            : $"'{component.Name}' keeps {state.Name} in memory, so it cannot scale out.";
+        var occasion = mayRunSeveralInstances ? "On another instance or after a restart" : "After a restart";
         return state is { Writer: { } writer, Reader: { } reader }
-            ? $"{problem} what {writer} stores for {reader}."
-            : $"{problem} data.";
+            ? $"{problem} {occasion}, {reader} misses what {writer} wrote."
+            : $"{problem} {occasion}, its data is missing.";
     }
 
     private Finding CreateFinding(int componentIndex, Component component, StateHolder[] holders)

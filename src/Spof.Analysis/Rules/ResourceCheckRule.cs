@@ -122,14 +122,20 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             problem = $"It is unknown whether {problem}";
         }
 
-        string[] callers =
-        [
-            .. analysis
-                .Index.Services.GetImpact(dependents.Select(e => e.ComponentId))
-                .Where(s => s.ServiceId != component.Id)
-                .Select(s => s.Name),
-        ];
-        return callers.Length == 0 ? problem : $"{problem} Required by {Phrases.FormatList(callers, maxShown: 1)}.";
+        var services = analysis.Index.Services.GetImpact(dependents.Select(e => e.ComponentId)).ToList();
+        if (services.Count == 0)
+        {
+            return problem;
+        }
+
+        var affected = ServiceImpact.Describe(services, maxNames: 2);
+        return check.Kind switch
+        {
+            CheckKind.SingleCloudZone => $"{problem} A zone outage takes down {affected}.",
+            CheckKind.SingleCloudInstance or CheckKind.StandbyWithoutFailover => $"{problem} Its failure takes down {affected}.",
+            CheckKind.WrongPort or CheckKind.LostInPublishing => $"{problem} This can break {affected}.",
+            _ => $"{problem} This affects {affected}.",
+        };
     }
 
     private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)

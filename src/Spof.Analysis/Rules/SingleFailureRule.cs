@@ -197,7 +197,11 @@ internal sealed class SingleFailureRule : ISystemRule
         var calls = finding.Witness is [var failed, var caller, ..]
             ? _evidence.FindStrongestDependency(caller, failed, mostSevere.Mode)?.Evidence ?? []
             : [];
-        return AddBlockedRestarts(finding with { KeyEvidence = SelectKeyEvidence(finding, failure, calls) }, failure);
+        var keyEvidence =
+            failure.Class > FailureClass.ThirdParty
+                ? [.. (failure.EvidenceOverride ?? failure.GetPlacementEvidence(mostSevere)).Take(MaxPlacementLines)]
+                : SelectKeyEvidence(finding, calls);
+        return AddBlockedRestarts(finding with { KeyEvidence = keyEvidence }, failure);
 
         PremiseBasis GetBasis(EntryPointImpact impact) =>
             _evidence.GetBasis(
@@ -228,18 +232,13 @@ internal sealed class SingleFailureRule : ISystemRule
     }
 
     /// <summary>Returns the line of the caller, if that is part of the cause, and the declaration of what fails.</summary>
-    private static ImmutableArray<Evidence> SelectKeyEvidence(
-        Finding finding,
-        SingleFailureDescription failure,
-        ImmutableArray<Evidence> calls
-    )
+    private static ImmutableArray<Evidence> SelectKeyEvidence(Finding finding, ImmutableArray<Evidence> calls)
     {
         var call = calls.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1);
         var address = calls.Where(e => e.Layer == EvidenceLayer.Config).TakeLast(1);
         var declaration = finding.Chain.Where(e => e == finding.PrimaryEvidence);
         return finding switch
         {
-            { Class: > FailureClass.ThirdParty } => [.. failure.EvidenceOverride?.Take(MaxPlacementLines) ?? []],
             _ when finding.Class == FailureClass.ThirdParty || new NodeId(finding.NodeId).IsHost => [.. call, .. address],
             { Modes: [OperationMode.Start] } => [.. call, .. declaration],
             { Properties: { Cluster: not null } or { Cause: nameof(WeaknessKind.UnusableAlternative) } } =>

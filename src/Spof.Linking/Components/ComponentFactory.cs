@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Spof.Linking;
 
 /// <summary>Creates graph components for workloads, projects, external hosts and virtual groups.</summary>
-internal static class ComponentFactory
+internal static partial class ComponentFactory
 {
     /// <summary>Creates the component for a declared workload.</summary>
     /// <param name="id">The component ID. If it differs from the workload ID, the workload ID becomes an alias.</param>
@@ -65,7 +67,7 @@ internal static class ComponentFactory
         {
             Id = id,
             Aliases = aliases,
-            Name = workload.DisplayName ?? workload.Name,
+            Name = RemovePlaceholders(workload.DisplayName ?? workload.Name),
             Kind = kind,
             Technology = technology,
             Instances = workload.Instances,
@@ -170,7 +172,7 @@ internal static class ComponentFactory
         return new()
         {
             Id = NodeId.FormatHost(address.Host),
-            Name = address.Host,
+            Name = RemovePlaceholders(address.Host),
             Kind = kind,
             Technology = technology,
             Instances = instances,
@@ -346,4 +348,11 @@ internal static class ComponentFactory
             ? Count.CreateUnknown("the number of members is unknown")
             : Count.FromExact(1);
     }
+
+    /// <summary>Removes the pipeline variables of a name, and the separator that an empty value leaves at its start.</summary>
+    private static string RemovePlaceholders(string name) =>
+        GetPlaceholderRegex().Replace(name, "").TrimStart('-', '.') is { Length: > 1 } rest ? rest : name;
+
+    [GeneratedRegex(@"\$\([\w.]+\)")]
+    private static partial Regex GetPlaceholderRegex();
 }

@@ -184,7 +184,7 @@ internal sealed partial class CloudRedundancy(CatalogResource resource, Symbolic
                 check.Concept,
                 Enum.Parse<CheckKind>(concept.GetConstantText("kind")!),
                 concept.GetConstantText("problem")!,
-                CreateEvidence(result, check.Concept)
+                CreateEvidence(result, concept.GetConstantText("problem")!)
             )
             {
                 Fix = concept.GetConstantText("fix"),

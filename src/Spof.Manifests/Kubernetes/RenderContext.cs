@@ -57,7 +57,10 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
         ?? throw new EvaluationException(
             $"{DescribeFileReference(folder, relative.Text ?? "")} is not in the scanned files",
             relative.At
-        );
+        )
+        {
+            IsSecretsFileMissing = Helm.HelmValues.IsSecretsFile(relative.Text ?? ""),
+        };
 
     /// <summary>Returns the YAML documents of a file and records a gap for each document that cannot be parsed.</summary>
     /// <exception cref="EvaluationException">
@@ -101,7 +104,8 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
         }
         catch (EvaluationException failure)
         {
-            var gap = new Gap(failure.Position ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", GapKind.Error);
+            var kind = failure.IsSecretsFileMissing ? GapKind.Unread : GapKind.Error;
+            var gap = new Gap(failure.Position ?? at, $"{format}: {failure.Message.TrimEnd('.')}.", kind);
             Gaps.Add(Budget.MarkIfStopped(gap, failure));
         }
         catch (RegexMatchTimeoutException)

@@ -200,6 +200,9 @@ internal sealed class EvaluationException(string message, SourcePosition? at = n
     /// <summary>True if the budget is exhausted, so that nothing else can be evaluated either.</summary>
     public bool IsFatal { get; init; }
 
+    /// <summary>True if the input is valid, but needs a file that is usually kept out of Git.</summary>
+    public bool IsSecretsFileMissing { get; init; }
+
     public static EvaluationException CreateDepthLimitExceeded(SourcePosition? at = null) =>
         new($"it nests deeper than {EvaluationBudget.MaxDepth} levels", at);
 }

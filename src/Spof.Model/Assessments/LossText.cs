@@ -41,13 +41,14 @@ public static class LossText
         };
     }
 
-    /// <summary>Returns the text of <see cref="DescribeLoss"/> with the number of routes instead of their names.</summary>
+    /// <summary>Returns the text of <see cref="DescribeLoss"/> with the numbers of routes and services instead of their names.</summary>
     public static string CountLoss(this FailureModeRow row)
     {
         var loss = row.Loss with { Certain = RemoveNames(row.Loss.Certain), Possible = RemoveNames(row.Loss.Possible) };
         return DescribeLoss(row with { Loss = loss });
 
-        static LossExtent? RemoveNames(LossExtent? extent) => extent is null ? null : extent with { RouteNames = [] };
+        static LossExtent? RemoveNames(LossExtent? extent) =>
+            extent is null ? null : extent with { RouteNames = [], ServiceName = null };
     }
 
     private static string Describe(FailureModeRow row, LossExtent extent, bool mayBeMore = false) =>

@@ -1,3 +1,5 @@
+using Spof.Shared;
+
 namespace Spof.Model;
 
 /// <summary>Finds the addresses in settings that no call is known to use. Reports do not show them as components.</summary>
@@ -22,6 +24,35 @@ public static class UnusedSettings
         bool IsUnused(Dependency call, Component host) =>
             call is { Strength: DependencyStrength.Unknown, CodeDependencyIds.IsEmpty: true }
             && (HasKnownCode(components.GetValueOrDefault(call.From)) || !(host.BackingStore ?? host.Kind).IsStore());
+    }
+
+    /// <summary>Returns the settings of the analyzed programs' own files that name a remote host which no client reads.</summary>
+    public static IEnumerable<Setting> FindInFiles(SystemModel system)
+    {
+        var usedKeys = system
+            .Projects.SelectMany(project => project.Dependencies)
+            .Select(client => client.Address.Key)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
+        var knownIds = system
+            .AnalyzedTargets.SelectMany(target => target.Components)
+            .Select(component => component.Id)
+            .ToHashSet();
+        var programs = system.Projects.IntersectBy(
+            system.AnalyzedTargets.SelectMany(t => t.Components).SelectMany(c => c.Projects),
+            project => project.Id
+        );
+        return from file in programs.SelectMany(program => program.Configuration)
+            where file.Environment is null or "Production"
+            from setting in file.Settings
+            where
+                !usedKeys.Contains(setting.Key)
+                && !ConfigurationKey.IsNonEndpointKey(setting.Key)
+                && !ConfigurationKey.IsTelemetryKey(setting.Key)
+            where setting.Endpoints.Any(address => IsRemoteUrl(address) && !knownIds.Contains(NodeId.FormatHost(address.Host)))
+            select setting;
+
+        static bool IsRemoteUrl(EndpointAddress address) =>
+            address.Scheme is not null && address.Host.Contains('.') && !System.Net.IPAddress.TryParse(address.Host, out _);
     }
 
     /// <summary>Returns true for an unresolved address without a known client.</summary>

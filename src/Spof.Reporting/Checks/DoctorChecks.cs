@@ -291,12 +291,17 @@ public sealed class DoctorChecks
 
     private IEnumerable<SystemCheck> CheckUnusedSettings()
     {
-        var hosts = _analyzedTargets.SelectMany(UnusedSettings.FindHosts).DistinctBy(host => host.Id).ToList();
-        if (hosts.Count > 0)
+        var hosts = _analyzedTargets
+            .SelectMany(UnusedSettings.FindHosts)
+            .Select(host => $"{host.Name} ({host.Evidence.FirstOrDefault()?.At})");
+        var settings = UnusedSettings
+            .FindInFiles(_system)
+            .Select(s => $"{s.Endpoints[0].Host} ({s.Evidence.FirstOrDefault()?.At})");
+        if (hosts.Union(settings).ToImmutableArray() is [_, ..] addresses)
         {
-            yield return new("addresses", CheckState.Warning, $"{hosts.Count} in settings that no call is known to use")
+            yield return new("addresses", CheckState.Warning, $"{addresses.Length} in settings that no call is known to use")
             {
-                Details = [.. hosts.Select(host => $"{host.Name} ({host.Evidence.FirstOrDefault()?.At})")],
+                Details = addresses,
                 Repair = "If a service requires one, add it under 'links' in spof.yml.",
             };
         }

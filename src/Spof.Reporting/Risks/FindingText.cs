@@ -11,7 +11,7 @@ internal static class FindingText
         string?[] sentences =
         [
             finding.Statement,
-            finding.CallPath is { } path ? $"This affects {DescribeEntries(path)}." : null,
+            DescribeAffectedRoutes(finding),
             DescribeCondition(finding),
             finding is { IsAccepted: false, Acceptance: { } expired }
                 ? $"Its acceptance expired on {expired.Until:yyyy-MM-dd}."
@@ -40,6 +40,24 @@ internal static class FindingText
                 "This assumes that nothing outside the scanned files changes that.",
             var condition => $"This assumes that {condition}.",
         };
+
+    /// <summary>Names one of the routes or jobs that fail, because a count alone does not say what users lose.</summary>
+    private static string? DescribeAffectedRoutes(Finding finding)
+    {
+        if (finding.CallPath is { } path)
+        {
+            return $"This affects {DescribeEntries(path)}.";
+        }
+
+        var names = finding.Services.Where(s => s.Backends is null).SelectMany(s => s.Routes.Concat(s.Jobs));
+        var isPartialOutage =
+            finding is { IsCertainSingleFailure: true } && finding.Services.All(s => !s.IsWhole || s.ServiceId == finding.NodeId);
+        return
+            isPartialOutage
+            && names.Where(name => !name.Contains(Redaction.Mask, StringComparison.Ordinal)).Take(2).ToArray() is [_, ..] examples
+            ? $"This includes {Phrases.FormatAll(examples)}."
+            : null;
+    }
 
     private static string DescribeEntries(FailingCallPath path) =>
         path switch

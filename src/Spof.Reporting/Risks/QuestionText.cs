@@ -11,7 +11,14 @@ internal static class QuestionText
             .. from row in assessment.FailureModes.Rows
             where row.IsQuestion
             group row by GetSubject(row) into rows
-            select Describe(rows.Key, [.. rows], maxNames),
+            select Describe(
+                rows.Key,
+                rows.First(),
+                Phrases.FormatAll(
+                    [.. rows.DistinctBy(row => row.Name).SelectMany(row => ListNames(assessment, row)).Distinct()],
+                    maxNames
+                )
+            ),
         ];
 
     /// <summary>Returns a question about the guesses that may be the only reason why the gate passes; null if there are none.</summary>
@@ -37,26 +44,25 @@ internal static class QuestionText
         };
     }
 
-    private static string Describe(Subject subject, List<FailureModeRow> rows, int maxNames)
-    {
-        string[] names = [.. rows.Select(row => $"{FormatName(row)} ({row.CountLoss()})").Distinct()];
-        var list = Phrases.FormatAll(names, maxNames);
-        return subject switch
+    private static string Describe(Subject subject, FailureModeRow first, string names) =>
+        subject switch
         {
-            Subject.Replicas => $"Does production run at least two instances of {list}?",
-            Subject.Condition => $"Is it true that {rows[0].Condition}? Single points of failure may then be {list}.",
-            _ => $"Is there automatic failover for {list}?",
+            Subject.Replicas => $"Does production run at least two instances of {names}?",
+            Subject.Condition => $"Is it true that {first.Condition}? Single points of failure may then be {names}.",
+            _ => $"Is there automatic failover for {names}?",
         };
-    }
 
-    /// <summary>Quotes the name of one component. Other rows have a list of programs or a description.</summary>
-    private static string FormatName(FailureModeRow row) =>
-        row switch
+    /// <summary>Returns the name of a component with its loss, or the names of the programs that share a row.</summary>
+    private static IEnumerable<string> ListNames(Assessment assessment, FailureModeRow row)
+    {
+        if (row is { Kind: ComponentKind.Workload, NodeId: not null, UnknownIds.Length: > 1 })
         {
-            { IsPlatformService: true } => $"the {row.Name}",
-            { Kind: ComponentKind.Workload, NodeId: not null, UnknownIds.Length: > 1 } => row.Name,
-            _ => $"'{row.Name}'",
-        };
+            var components = assessment.System.Targets.First(target => target.Id == row.TargetId).Components;
+            return row.UnknownIds.Join(components, id => id, component => component.Id, (_, component) => $"'{component.Name}'");
+        }
+
+        return [row.IsPlatformService ? $"the {row.Name} ({row.CountLoss()})" : $"'{row.Name}' ({row.CountLoss()})"];
+    }
 
     private enum Subject
     {

@@ -26,12 +26,23 @@ internal sealed class RiskDescriber(Assessment assessment)
         );
     }
 
-    /// <summary>Returns the name of the node, or of the project if the node is only the class that contains the code.</summary>
-    private static string GetSubject(Finding finding) =>
-        finding.Properties.ProjectId is { } project
-        && (finding.NodeName is "Program" or "Startup" || !finding.Statement.Contains(finding.NodeName, StringComparison.Ordinal))
-            ? new NodeId(project).Name
-            : finding.NodeName;
+    /// <summary>Returns the host or the node that the statement names, or else the project that contains the code.</summary>
+    private static string GetSubject(Finding finding)
+    {
+        if (finding.Properties.ProjectId is not { } project)
+        {
+            return finding.NodeName;
+        }
+
+        string?[] names =
+        [
+            finding.Properties.ClientName is null ? finding.Properties.Host : null,
+            finding.NodeName is "Program" or "Startup" ? null : finding.NodeName,
+            finding.Properties.Host,
+        ];
+        return Array.Find(names, name => name is not null && finding.Statement.Contains(name, StringComparison.Ordinal))
+            ?? new NodeId(project).Name;
+    }
 
     private static List<Evidence> GetLines(List<Member> members)
     {
@@ -67,22 +78,26 @@ internal sealed class RiskDescriber(Assessment assessment)
         Phrases.FormatToFit(MaxListLength, Math.Min(MaxNames, names.Length), count => Phrases.FormatAll(names, count));
 
     /// <summary>Returns one member for each subject. Equal names get the project or the deployment that tells them apart.</summary>
-    private List<Member> CreateMembers(List<Finding> findings) =>
-        [
-            .. from finding in findings.DistinctBy(f => (GetSubject(f), GetOwner(f), f.IsAboutFailure ? f.NodeId : null))
-            let namesakes = findings.FindAll(other => GetSubject(other) == GetSubject(finding))
-            select new Member(finding, GetUniqueName(finding, namesakes)),
-        ];
+    private List<Member> CreateMembers(List<Finding> findings)
+    {
+        var distinct = findings.DistinctBy(f => (GetSubject(f), GetOwner(f), f.IsAboutFailure ? f.NodeId : f.Statement)).ToList();
+        var namesakes = distinct.ToLookup(GetSubject);
+        return distinct.ConvertAll(finding => new Member(finding, GetUniqueName(finding, [.. namesakes[GetSubject(finding)]])));
+    }
 
     private string GetUniqueName(Finding finding, List<Finding> namesakes)
     {
-        if (namesakes.Exists(other => GetOwner(other) != GetOwner(finding)))
+        if (namesakes.Count > 1 && namesakes.Count(other => GetOwner(other) == GetOwner(finding)) == 1)
         {
             return $"'{GetSubject(finding)}' in {GetOwner(finding)}";
         }
 
-        var isAmbiguous = namesakes.Exists(other => other.IsAboutFailure && other.NodeId != finding.NodeId);
-        return isAmbiguous ? $"'{finding.NodeId}'" : $"'{GetSubject(finding)}'";
+        if (namesakes.Exists(other => other.IsAboutFailure && other.NodeId != finding.NodeId))
+        {
+            return $"'{finding.NodeId}'";
+        }
+
+        return namesakes.Count > 1 ? $"'{GetSubject(finding)}' at {finding.PrimaryEvidence?.At}" : $"'{GetSubject(finding)}'";
     }
 
     private string GetOwner(Finding finding) =>
@@ -92,16 +107,19 @@ internal sealed class RiskDescriber(Assessment assessment)
     {
         var certain = members.FindAll(member => member.Finding.Condition is null);
         var isCombined = certain.Count > 1 && RiskList.IsSingleInstance(certain[0].Finding);
+        var effect = members.Exists(member => member.Finding.Properties.ComponentKind?.IsStore() == true)
+            ? "the routes and jobs that use it are down"
+            : "its routes and jobs are down, and so are their callers";
         var text = isCombined
-            ? $"{FormatMembers(certain)} each run 1 instance. If one fails, the routes and jobs that require it are down."
+            ? $"{FormatMembers(certain)} each run 1 instance. If one fails, {effect}."
             : FindingText.Describe(members[0].Finding);
         if (!isCombined && certain.Count > 1)
         {
-            text += $" The same applies to {FormatMembers(certain[1..])}.";
+            text += $" A similar problem affects {FormatMembers(certain[1..])}.";
         }
 
         var possible = members[Math.Max(1, certain.Count)..];
-        return possible.Count == 0 ? text : $"{text} The same may apply to {FormatMembers(possible)}.";
+        return possible.Count == 0 ? text : $"{text} A similar problem may affect {FormatMembers(possible)}.";
     }
 
     private string FormatMembers(List<Member> members) => FormatNames([.. members.Select(FormatWithLoss)]);

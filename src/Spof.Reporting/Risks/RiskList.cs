@@ -13,29 +13,31 @@ internal sealed partial class RiskList
     {
         var describer = new RiskDescriber(assessment);
         var findings = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).OrderBy(f => f.IsInBaseline);
-        All =
-        [
-            .. findings.GroupBy(f => (GetKind(f), GetVariant(f), f.IsInBaseline)).Select(same => describer.Describe([.. same])),
-        ];
+        var groups = findings.GroupBy(f => (GetKind(f), GetVariant(f), f.IsInBaseline)).Select(same => same.ToList()).ToList();
+        if (groups.Count > MaxShown)
+        {
+            groups = [.. findings.GroupBy(f => (GetKind(f), f.IsInBaseline)).Select(same => same.ToList())];
+        }
+
+        All = groups.ConvertAll(describer.Describe);
     }
 
-    /// <summary>The risks in the order of the ranking. Those that a baseline contains come last.</summary>
+    /// <summary>
+    /// The risks in the order of the ranking. Those that a baseline contains come last. If there would be more than
+    /// <see cref="MaxShown"/>, each kind of cause has only one.
+    /// </summary>
     public List<Risk> All { get; }
 
-    /// <summary>Returns up to <see cref="MaxShown"/> risks in their order. Each kind of cause gets one before any gets two.</summary>
-    public List<Risk> SelectShown()
-    {
-        var firstOfKind = All.OrderByDescending(risk => risk.Level).DistinctBy(risk => GetKind(risk.Findings[0])).ToHashSet();
-        var preferred = All.OrderByDescending(risk => (!risk.IsInBaseline, firstOfKind.Contains(risk), risk.Level));
-        return [.. All.Intersect(preferred.Take(MaxShown))];
-    }
+    /// <summary>Returns up to <see cref="MaxShown"/> risks in their order. New risks and errors are the last to be cut.</summary>
+    public List<Risk> SelectShown() =>
+        [.. All.Intersect(All.OrderByDescending(risk => (!risk.IsInBaseline, risk.Level)).Take(MaxShown))];
 
     /// <summary>Returns a sentence that names the risks that are not shown, without a period; null if there are none.</summary>
     public string? DescribeOmitted(List<Risk> shown)
     {
         var omitted = All.Except(shown).ToList();
         var titles = omitted.Select(risk =>
-            $"{Phrases.Uncapitalize(RuleBook.Find(risk.RuleId)?.Title ?? risk.RuleId)} ({Phrases.FormatList(risk.Names, maxShown: 2)})"
+            $"{RuleBook.Find(risk.RuleId)?.Title ?? risk.RuleId} ({Phrases.FormatList(risk.Names, maxShown: 2)})"
         );
         return omitted.Count == 0
             ? null
@@ -57,7 +59,7 @@ internal sealed partial class RiskList
         );
 
     /// <summary>
-    /// Returns what else must be equal for the words about one finding to apply to another: the kind of a store, the consequence
+    /// Returns what else must be equal for findings to share a block: the kind of a store, the consequence
     /// of a code finding, or the fix of a setting.
     /// </summary>
     private static string? GetVariant(Finding finding) =>

@@ -39,6 +39,7 @@ internal sealed class ScanHeadline
         && !_assessment.UnacceptedFindings.Any(IsPossibleSpof)
         && !Findings.Any(f => f.RuleId == RuleIds.SlowRecovery)
         && !_assessment.UnacceptedFindings.Any(IsPossibleDomainFailure)
+        && !UnusedSettings.FindInFiles(_assessment.System).Any()
         && !(_assessment.System.Coverage.Share < 1);
 
     /// <summary>

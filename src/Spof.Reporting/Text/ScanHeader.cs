@@ -22,9 +22,10 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
     public string[] DescribeGaps() =>
         [
             .. DescribeUnreadRepositories(),
+            .. IsUnreadDeploymentDecisive() ? DescribeUnreadDeployments() : [],
             .. DescribeInvalidInputs(),
             .. DescribeFailedRestores(),
-            .. DescribeUnreadDeployments(),
+            .. IsUnreadDeploymentDecisive() ? [] : DescribeUnreadDeployments(),
             .. DescribeMissingJoins(),
             .. DescribeUnappliedInputs(),
             .. DescribeNonProductionTargets(),
@@ -51,6 +52,10 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
             yield return $"{first.Workload} has a replica count of {first.Instances} in {variant.Name} and {first.Analyzed} in {_analyzed[0].Variant ?? "the analyzed target"}{rest}";
         }
     }
+
+    private bool IsUnreadDeploymentDecisive() =>
+        !_system.HasProductionDeployment
+        && !_system.Gaps.Any(gap => gap is { IsError: true, Deploys: not null } or { IsInternalError: true });
 
     private string[] GetSources()
     {
@@ -124,7 +129,11 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
     private IEnumerable<string> DescribeInvalidInputs() =>
         DescribeFirstGap(
             "Invalid input: ",
-            [.. _system.Gaps.Where(g => g is { IsError: true, Subject: not (GapSubject.Repository or GapSubject.Packages) })]
+            [
+                .. _system
+                    .Gaps.Where(g => g is { IsError: true, Subject: not (GapSubject.Repository or GapSubject.Packages) })
+                    .OrderByDescending(g => (g.IsInternalError, g.Deploys is not null)),
+            ]
         );
 
     private IEnumerable<string> DescribeFailedRestores() =>

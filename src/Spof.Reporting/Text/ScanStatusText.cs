@@ -31,7 +31,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             return [notice, nextSteps];
         }
 
-        if (isInconclusive && remarks.Length == 0)
+        if (isInconclusive && remarks.Length == 0 && !assessment.System.Gaps.Any(gap => gap.IsInternalError))
         {
             return [notice, $"{Phrases.Capitalize(request)}."];
         }
@@ -61,6 +61,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             { HasCallsIntoMissingPackages: true } => "Packages are not restored",
             _ when gapCount > 0 => $"The scan has {Phrases.FormatCount(gapCount, "other gap", "other gaps")}",
             _ when assessment.System.Coverage.Share is < 1 and var share => $"Coverage is {DisplayText.FormatCoverage(share)}",
+            _ when UnusedSettings.FindInFiles(assessment.System).Any() => "A setting has an address without a known call",
             _ => null,
         };
 
@@ -68,7 +69,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
     {
         var details = omitted is null ? null : $"{omitted}; see '{commands.FormatDoctorCommand()}'.";
         var forms = ListCommandForms(firstRisk).Select(form => $"{form} {details}".Trim()).ToList();
-        return forms.Find(form => form.Length <= screen.Width) ?? forms[^1];
+        return forms.Find(form => form.Length <= screen.Width) ?? details ?? forms[^1];
     }
 
     /// <summary>Returns the sentences that suggest the next commands, from the longest to the shortest.</summary>

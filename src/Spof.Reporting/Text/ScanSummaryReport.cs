@@ -39,6 +39,11 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
     internal List<string> FormatQuestions(int maxNames)
     {
         var questions = QuestionText.DescribeAll(assessment, maxNames);
+        if (questions.Count == 0 && assessment.FailureModes.QuestionCount > 0)
+        {
+            questions.Add("Are the assumptions above right?");
+        }
+
         if (questions.Count > 0 && assessment.System.Repositories.IsEmpty)
         {
             questions[^1] += $" Answer with '{commands.FormatInitCommand()}'.";

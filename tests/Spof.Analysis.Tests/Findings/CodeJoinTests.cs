@@ -126,7 +126,7 @@ public sealed class CodeJoinTests
     [Fact]
     public void State_in_several_instances_is_reported_as_diverging() =>
         Assert.Contains(
-            "runs 3 instances with in-memory state. Their results differ",
+            "runs 3 instances, but each has its own",
             CreateStatefulSystem(3, true).Analyze().Findings.Single(f => f.RuleId == "SPOF7060").Message
         );
 

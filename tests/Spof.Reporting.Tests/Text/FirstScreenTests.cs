@@ -84,7 +84,7 @@ public sealed class FirstScreenTests
             []
         );
         var text = Write(WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Unlinked = [call] }));
-        Assert.Matches(@"\? .* 'prices' \(maybe calls to catalogue\)", text);
+        Assert.Matches(@"\? .* 'prices' \(maybe 1 service\)", text);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
@@ -131,25 +131,37 @@ public sealed class FirstScreenTests
     }
 
     [Fact]
-    public void Each_kind_of_cause_is_shown_before_a_second_block_of_another()
+    public void Findings_of_one_kind_share_a_block_before_another_kind_is_cut()
     {
         var settings = Enumerable.Range(1, 12).Select(i => CreateSetting("SPOF7017", i));
 
         var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. settings, CreateSetting("SPOF7009", 13)])));
 
-        Assert.StartsWith("shop: 13 risks", text, StringComparison.Ordinal);
-        Assert.Equal(10, text.Count('!'));
+        Assert.StartsWith("shop: 2 risks", text, StringComparison.Ordinal);
+        Assert.Contains("! Problem 1. A similar problem affects 'web-2', ", text, StringComparison.Ordinal);
+        Assert.Contains("Fix for 'web-2': change setting 2.", text, StringComparison.Ordinal);
         Assert.Contains("! Problem 13.  SPOF7009", text, StringComparison.Ordinal);
-        Assert.Matches(@"\n3 more risks: [^!]*'web-10'[^!]*'web-12'", text);
-
-        static Finding CreateSetting(string rule, int number) =>
-            Sample.CreateFinding(rule, FindingLevel.Warning, $"web-{number}", $"Problem {number}.") with
-            {
-                Class = null,
-                Fix = $"Change setting {number}.",
-                Fingerprint = $"{number:x16}",
-            };
     }
+
+    [Fact]
+    public void Of_more_than_ten_kinds_a_warning_is_cut_and_named()
+    {
+        var warnings = Enumerable.Range(11, 10).Select(i => CreateSetting($"SPOF70{i}", i));
+        var error = CreateSetting("SPOF7060", 21) with { Level = FindingLevel.Error };
+
+        var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. warnings, error])));
+
+        Assert.Equal((9, 1), (text.Count('!'), text.Count('✖')));
+        Assert.Matches(@"\n1 more risk: .*\('web-\d+'\)", text);
+    }
+
+    private static Finding CreateSetting(string rule, int number) =>
+        Sample.CreateFinding(rule, FindingLevel.Warning, $"web-{number}", $"Problem {number}.") with
+        {
+            Class = null,
+            Fix = $"Change setting {number}.",
+            Fingerprint = $"{number:x16}",
+        };
 
     [Fact]
     public void Two_lines_are_about_the_scan_however_many_gaps_it_has()

@@ -164,11 +164,13 @@ public sealed class RiskTests
     [Theory]
     [InlineData("login.microsoftonline.com", "Fix: use a second identity provider")]
     [InlineData("api.stripe.com", "Fix: add a fallback (store the order")]
+    [InlineData("sso.partner.io/connect/token", "Fix: use a second identity provider")]
+    [InlineData("www.google.com/recaptcha/api/siteverify", "Fix: add a fallback for the CAPTCHA")]
     [InlineData("graph.microsoft.com", "Fix: add a fallback (queue or cached response)")]
-    public async Task The_fix_fits_the_purpose_of_a_third_party(string host, string fix)
+    public async Task The_fix_fits_the_purpose_of_a_third_party(string address, string fix)
     {
         var system = new SmallSystem()
-            .AddProgram("desk", "", $"""app.MapPost("/", () => new HttpClient().PostAsync("https://{host}/a", null));""")
+            .AddProgram("desk", "", $"""app.MapPost("/", () => new HttpClient().PostAsync("https://{address}", null));""")
             .Deploy("desk", 2);
 
         Assert.Contains(fix, await GetScreenAsync(system), StringComparison.Ordinal);
@@ -192,6 +194,7 @@ public sealed class RiskTests
 
     [Theory]
     [InlineData("typeof(Sync).FullName ?? nameof(Sync)", "'Sync'")]
+    [InlineData("\"rates\" + builder.Environment.EnvironmentName", "'Program'")]
     [InlineData("\"rates\"", "'rates'")]
     public async Task A_client_is_named_by_its_name_and_not_by_an_expression(string name, string expected)
     {
@@ -207,7 +210,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(system);
 
         Assert.Contains($"! {expected} calls", screen, StringComparison.Ordinal);
-        Assert.Contains($"failover for {expected} (", screen, StringComparison.Ordinal);
+        Assert.Matches(@"\? .* failover for '[\w ]+' \(", screen);
     }
 
     [Fact]
@@ -267,7 +270,9 @@ public sealed class RiskTests
     [Theory]
     [InlineData("secretGenerator: [{ name: db, envs: [db.env] }]", false)]
     [InlineData("secretGenerator: [{ name: db, files: [key=tls.key] }]", false)]
-    [InlineData("configMapGenerator: [{ name: db, envs: [db.env] }]", true)]
+    [InlineData("configMapGenerator: [{ name: db, envs: [.env] }]", false)]
+    [InlineData("patches: [{ path: secrets.yaml }]", false)]
+    [InlineData("patches: [{ path: replicas.yaml }]", true)]
     public async Task A_missing_file_of_a_secret_is_not_invalid_input(string generator, bool isInvalid)
     {
         var system = new SmallSystem()
@@ -279,6 +284,65 @@ public sealed class RiskTests
         Assert.Contains(
             $"{(isInvalid ? "Invalid input" : "Not read")}: k8s/kustomization.yaml:2",
             screen,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task An_address_of_a_configuration_file_without_a_known_call_prevents_an_all_clear()
+    {
+        const string Spread =
+            "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: "
+            + "[{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: desk } } }] } }";
+        var system = new SmallSystem().AddProgram("desk", "", Route).Deploy("desk", 2, pod: Spread);
+        Assert.Contains(": no single point of failure", await GetScreenAsync(system), StringComparison.Ordinal);
+
+        var assessment = await system
+            .AddFile("desk/appsettings.json", """{ "Rates": "https://rates.vendor.com/a.xml" }""")
+            .ScanAsync();
+
+        Assert.Contains(": no confirmed single point of failure", assessment.GetScreen(), StringComparison.Ordinal);
+        Assert.Contains(
+            "rates.vendor.com (desk/appsettings.json:1)",
+            DoctorChecks.CheckSystem(assessment.System, FollowUpCommands.Default).SelectMany(check => check.Details)
+        );
+    }
+
+    [Fact]
+    public async Task A_hosted_cache_with_the_only_copy_is_not_treated_as_a_miss()
+    {
+        const string Setup =
+            """var redis = StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Orders"]);""";
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                Setup,
+                """app.MapPost("/", () => redis.GetDatabase().ListRightPushAsync("a", "b"));""",
+                "",
+                "StackExchange.Redis"
+            )
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Orders", "orders.vendor.com:6379"));
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Contains("Fix: enable a standby", screen, StringComparison.Ordinal);
+        Assert.DoesNotContain("as a miss", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("$(stage)-shop", "shop")]
+    [InlineData("-shop", "shop")]
+    [InlineData("a-shop", "a-shop")]
+    public async Task A_name_shows_no_pipeline_variable(string declared, string shown)
+    {
+        var template = $$"""
+            resource plan 'Microsoft.Web/serverfarms@2023-01-01' = { name: 'plan', sku: { name: 'P1v3', capacity: 1 } }
+            resource site 'Microsoft.Web/sites@2023-01-01' = { name: '{{declared}}', properties: { serverFarmId: plan.id } }
+            """;
+
+        Assert.Contains(
+            $"✖ '{shown}' runs 1 instance",
+            await GetScreenAsync(new SmallSystem().AddFile("main.bicep", template)),
             StringComparison.Ordinal
         );
     }

@@ -68,11 +68,15 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
     /// <param name="scope">The code that runs the callbacks.</param>
     public void AddCallbackCalls(ISymbol? symbol, HostPhase phase, SyntaxNode location, CallScope scope)
     {
-        if (symbol is not null && IsUnmodeled(graph.Types.Close(symbol as ITypeSymbol ?? symbol.ContainingType, bindings: null)))
+        if (
+            symbol is not null
+            && graph.Types.Close(symbol as ITypeSymbol ?? symbol.ContainingType, bindings: null) is { } owner
+            && IsUnmodeled(owner)
+        )
         {
             var classification = classifier.ClassifyCallbacks(symbol, phase);
             AddPossibleCalls(
-                Describe(symbol.Name, symbol),
+                Describe(symbol.Name, owner.Symbol),
                 classification,
                 classification.RemoteAssembly is not null,
                 location,

@@ -18,7 +18,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         "Add a retry handler and a fallback. Retry a POST only if it was not sent. The fallback can be a second provider, a queue or a degraded response.";
 
     private const string HttpFixText =
-        "Add a retry handler that keeps the timeout of the client. Retry a POST only if it was not sent.";
+        "Add a retry handler that repeats a POST only if it was not sent. Keep the timeout of the client.";
 
     private const string PolicyFixText =
         "Add a retry strategy to the client's policies, for the requests that are safe to repeat.";
@@ -317,7 +317,15 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
 
-        var finding = CreateFinding(client.Location, fix, client.Name, destination, consequence, scopeQualifier, action)
+        var finding = CreateFinding(
+                client.Location,
+                fix,
+                GetDisplayName(client),
+                destination,
+                consequence,
+                scopeQualifier,
+                action
+            )
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )
@@ -329,6 +337,12 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty(FindingKeys.OnlyReads, readsOnly);
         return finding.WithHostCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
+
+    /// <summary>Returns the name of the client or, if an expression computes it, that of the file that creates it.</summary>
+    private static string GetDisplayName(ClientFact client) =>
+        client.Name.IndexOfAny(['(', '{', '[', '?', '+']) < 0
+            ? client.Name
+            : Path.GetFileNameWithoutExtension(client.Location.SourceTree?.FilePath ?? "");
 
     private static string? GetImplementationName(ClientFact client) =>
         client.TypeNames.ToArray() is [var contract, var implementation] && contract == client.Name ? implementation : null;

@@ -14,7 +14,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     private const string SharedVolumeCaveat = "the files may be on a shared volume";
 
     private const string FixText =
-        "Store the keys where all replicas can read them. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs). A database needs the table of the keys first, which 'EnsureCreated' does not add to an existing database.";
+        "Store the Data Protection keys where all replicas can read them, with a 'PersistKeysTo' method. Use 'PersistKeysToDbContext' (package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore), 'PersistKeysToStackExchangeRedis' (package Microsoft.AspNetCore.DataProtection.StackExchangeRedis) or 'PersistKeysToAzureBlobStorage' (package Azure.Extensions.AspNetCore.DataProtection.Blobs). A database needs the table of the keys first, which 'EnsureCreated' does not add to an existing database.";
 
     internal static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.LocalDataProtectionKeys,
