@@ -195,7 +195,7 @@ internal static class Fixes
     );
 
     public static readonly Remedy MoveFromComposeToCluster = new(
-        "Run the system on several hosts (Kubernetes, Docker Swarm).",
+        "Replicate the containers on several hosts (Kubernetes, Docker Swarm).",
         "Compose runs a project on one host, so more containers do not help. Alternatively, accept the risk."
     );
 

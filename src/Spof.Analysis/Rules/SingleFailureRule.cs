@@ -241,6 +241,7 @@ internal sealed class SingleFailureRule : ISystemRule
         {
             _ when finding.Class == FailureClass.ThirdParty || new NodeId(finding.NodeId).IsHost => [.. call, .. address],
             { Modes: [OperationMode.Start] } => [.. call, .. declaration],
+            { Properties.ComponentKind: ComponentKind.Cache } => [.. declaration, .. call],
             { Properties: { Cluster: not null } or { Cause: nameof(WeaknessKind.UnusableAlternative) } } =>
             [
                 .. address.Concat(call).Take(1),

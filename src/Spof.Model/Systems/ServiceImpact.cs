@@ -45,7 +45,8 @@ public sealed record ServiceImpact
         var areAllNamed = named.Length == count;
         if (areAllNamed && (count <= 2 || partialImpacts.Length <= 1))
         {
-            return JoinWithAnd([.. named.Select(impact => impact.Describe())]);
+            // After "3 routes of a", a further name would seem to share those routes.
+            return JoinWithAnd([.. named.OrderByDescending(impact => impact.IsWhole).Select(impact => impact.Describe())]);
         }
 
         var firstNames = Array.ConvertAll(named, impact => impact.Name);

@@ -151,7 +151,7 @@ const createServiceTable = size => h('section.sheet', h('h2', 'Services'), h('p.
 
 const createRiskRow = risk => h('li',
   h('div.bar', createBadge(risk.level, risk.level), h('small', risk.rule)), h('p', keepWordsWhole(risk.text)),
-  risk.lines.map(([at, text]) => h('code', h('span.faint', addWordBreaks(at)), '  ', text)), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
+  risk.lines.map(([at, text]) => h('code', h('span.faint', at.split(/(?<=\/)/).map(part => h('span.word', part))), '\n', keepWordsWhole(text))), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
   h('div.row.controls', target.nodes.has(risk.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(risk.node), { class: 'link' }),
     createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: risk.node }), { class: 'link' })));
 
@@ -171,7 +171,7 @@ function createFailureModeRow(mode) {
 
 function createFailureModeTable(size) {
   const body = h('tbody'), more = appendPaged(body, target.failureModes, createFailureModeRow, size);
-  return h('section.sheet.modes', h('h2', 'Components by their loss'), h('p.faint', `Serves users: ${target.servedBy}`),
+  return h('section.sheet.modes', h('h2', 'Components by their loss'), h('p.faint', keepWordsWhole(`Serves users: ${target.servedBy}`)),
     h('table', h('thead', h('tr', ['If this fails', 'Users lose', 'Why', 'Fix'].map(name => h('th', { scope: 'col' }, name)))), body), more,
     target.unresolvedCalls && h('p.faint', target.unresolvedCalls));
 }
@@ -190,9 +190,8 @@ function createPrimaryMap() {
 }
 
 const createServicesTab = () => h('div.stack',
-  h(target.risks.length ? 'div.overview.even' : 'div', createRiskList(10),
-    target.failureModes.length > 0 && h('div.stack', createFailureModeTable(8), createPrimaryMap())),
-  createServiceTable(20));
+  h(target.risks.length ? 'div.overview.even' : 'div', createRiskList(10), target.failureModes.length > 0 && createPrimaryMap()),
+  target.failureModes.length > 0 && createFailureModeTable(8), createServiceTable(20));
 
 const formatFixTitle = one => `${target.nodes.get(one.node)?.name ?? one.id}: ${one.text}`;
 
