@@ -1,6 +1,5 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
-using Spof.Analysis.Rules;
 using Spof.Shared;
 
 namespace Spof.Analysis.Findings;

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Model;
 
 /// <summary>Describes a loss for the failure mode table and for questions.</summary>

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Model;
 
 /// <summary>Finds the addresses in settings that no call is known to use. Reports do not show them as components.</summary>

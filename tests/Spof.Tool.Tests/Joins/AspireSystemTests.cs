@@ -247,7 +247,7 @@ public sealed class AspireSystemTests
     [Fact]
     public async Task More_replicas_do_not_fix_the_single_host_of_Compose() =>
         Assert.StartsWith(
-            "Run the system on several hosts",
+            "Replicate the containers on several hosts",
             (
                 await CreateAppHost(
                         """

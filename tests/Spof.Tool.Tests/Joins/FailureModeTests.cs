@@ -456,6 +456,28 @@ public sealed class FailureModeTests
         Assert.Equal(isAssumed, (await system.ScanAsync()).GetScreen().Contains("is assumed to use", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData(Retries, false)]
+    public async Task A_provider_call_that_does_not_compile_keeps_its_own_retries_in_uncalled_code(
+        string options,
+        bool isReported
+    )
+    {
+        var setup = $$"""
+            public static class Setup
+            {
+                public static void AddStore<T>(this IServiceCollection services, string address) where T : DbContext, IMissing =>
+                    services.AddDbContext<T>(o => o.UseNpgsql(Missing.Read(address){{options}}));
+            }
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "", "", setup, "Npgsql.EntityFrameworkCore.PostgreSQL", "Acme.Missing")
+            .AddUsings("desk", "Microsoft.EntityFrameworkCore");
+
+        Assert.Equal(isReported, (await system.ScanAsync()).System.CodeFindings.Any(finding => finding.RuleId == "SPOF2003"));
+    }
+
     internal static SmallSystem CreateDesk(string options, string code = "")
     {
         var loans = Enumerable.Range(1, 6).Select(i => $"""app.MapGet("/loans{i}", (Db db) => db.Set<object>().CountAsync());""");

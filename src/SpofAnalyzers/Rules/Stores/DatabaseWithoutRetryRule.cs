@@ -113,7 +113,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var api = context.Options.Models.GetMethodModels(method)[0];
         if (
             !nameMatcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, call)
-            || ExecutionStrategyFinder.MayHaveStrategy(context, cancellationToken)
+            || ExecutionStrategyFinder.MayHaveStrategy(call, context, cancellationToken)
         )
         {
             return null;

@@ -78,11 +78,11 @@ internal static class ExecutionStrategyFinder
         }
     }
 
-    /// <summary>Returns true if production code sets a strategy for any context, also in a call that does not compile.</summary>
-    public static bool MayHaveStrategy(FactContext context, CancellationToken cancellationToken) =>
+    /// <summary>Returns true if the provider call or production code sets a strategy, also in a call that does not compile.</summary>
+    public static bool MayHaveStrategy(SyntaxNode providerCall, FactContext context, CancellationToken cancellationToken) =>
         context
             .Trees.SelectMany(tree => StrategyMethodNames.SelectMany(SyntaxNameIndex.Get(tree, cancellationToken).GetCalls))
-            .Any(call => SetupCalls.MayRun(call, context, cancellationToken));
+            .Any(call => providerCall.Contains(call) || SetupCalls.MayRun(call, context, cancellationToken));
 
     private static bool HasNoRetries(IInvocationOperation strategy) =>
         strategy.Arguments.FindArgument("maxRetryCount")?.ConstantValue.Value is 0;

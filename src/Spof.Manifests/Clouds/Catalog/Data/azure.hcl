@@ -139,7 +139,7 @@ service "Container Apps" {
     "paas.health-check"    = this.worker || this.add_on != null ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
     "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
   }
-  fix_instances = this.add_on != null ? "Replace it with a managed service that has a standby. An add-on is meant for development." : "Keep at least two replicas: set 'minReplicas' (in Terraform 'min_replicas'). Idle replicas are billed."
+  fix_instances = this.add_on != null ? "Replace it with a managed service that has a standby. An add-on is meant for development." : "Keep at least two replicas: set 'minReplicas' (in Terraform 'min_replicas'), and raise a lower maximum. Idle replicas are billed."
   fix_zones     = "Make its environment zone redundant. This requires a virtual network and a new environment."
 }
 
@@ -348,7 +348,7 @@ service "flexible server" {
   replication   = "standby"
   zones         = high_availability.mode == "ZoneRedundant" ? 2 : zones_of(zone ?? availability_zone) ?? 1
   checks        = { "db.replica-count" = this.read_replica ? null : this.redundant, "db.multi-az" = this.redundant ? this.spread : null, "db.storage-autogrow" = this.grows }
-  fix_instances = this.read_replica ? "Also read from the primary: add it as a second host of the connection string, or as a fallback. A read replica cannot have a standby, and the primary must be able to carry the reads." : "Set its high availability mode to 'ZoneRedundant' for automatic failover to a standby. The standby is billed like the primary, and the Burstable tier does not support it."
+  fix_instances = this.read_replica ? "Also read from the primary: add it as a second host of the connection string, or as a fallback. A read replica cannot have a standby, and the primary must be able to carry the reads." : "Set its high availability mode to 'ZoneRedundant', on a tier above Burstable. The standby takes over automatically, and is billed like the primary."
   fix_zones     = this.read_replica ? this.fix_instances : "Set its high availability mode to 'ZoneRedundant'."
 }
 
