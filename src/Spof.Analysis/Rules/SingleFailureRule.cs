@@ -282,7 +282,17 @@ internal sealed class SingleFailureRule : ISystemRule
                 .Where(service => !finding.AffectedServices.ContainsWhole(service.ServiceId))
                 .Select(service => service.Name),
         ];
-        return names.IsEmpty ? finding : finding with { CannotRestart = new(names, startFix.ToString()) };
+        if (names.IsEmpty)
+        {
+            return finding;
+        }
+
+        var startup = _evidence.FindFirstDependency(failure.Impacts.StartOnlyImpacts[0].Cut.Path, OperationMode.Start);
+        var call = startup?.Evidence.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1) ?? [];
+        var keyEvidence = finding.KeyEvidence.IsEmpty
+            ? finding.Chain.Where(e => e == finding.PrimaryEvidence)
+            : finding.KeyEvidence;
+        return finding with { CannotRestart = new(names, startFix.ToString()), KeyEvidence = [.. keyEvidence.Union(call)] };
     }
 
     private sealed record ReportableFailure(FailureClass Class, string NodeId, FailureImpacts Impacts);

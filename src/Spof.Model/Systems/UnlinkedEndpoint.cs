@@ -76,7 +76,10 @@ public sealed record UnlinkedEndpoint(
             return Text;
         }
 
-        return FormatName(server, Key ?? (IsNamedAfterClient ? FindClientLabel(server) : Text));
+        var source = Key ?? (IsNamedAfterClient ? FindClientLabel(server) : Text);
+        return Evidence is [var creation, ..] && source == FormatLocation(creation) && IsWebApi(server)
+            ? $"server called at {source}"
+            : FormatName(server, source);
     }
 
     /// <summary>Returns the name for <c>spof.yml</c>: that of <see cref="Describe"/> without a line number.</summary>
@@ -105,9 +108,11 @@ public sealed record UnlinkedEndpoint(
         source switch
         {
             null => GetProductName(server),
-            _ when server == Server.Http || server == Server.Grpc => source,
+            _ when IsWebApi(server) => source,
             _ => $"{GetProductName(server)} ({source})",
         };
+
+    private static bool IsWebApi(Server server) => server == Server.Http || server == Server.Grpc;
 
     private static string FormatLocation(Evidence creation) => $"{Path.GetFileName(creation.At.Path)}:{creation.At.Line}";
 

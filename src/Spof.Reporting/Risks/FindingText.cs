@@ -46,28 +46,21 @@ internal static class FindingText
     {
         if (finding.CallPath is { } path)
         {
-            return $"This affects {DescribeEntries(path)}.";
+            return DescribeRoutes(path.Entry, path.EntryCount);
         }
 
-        var names = finding.Services.Where(s => s.Backends is null).SelectMany(s => s.Routes.Concat(s.Jobs));
         var isPartialOutage =
-            finding is { IsCertainSingleFailure: true } && finding.Services.All(s => !s.IsWhole || s.ServiceId == finding.NodeId);
-        return
-            isPartialOutage
-            && names.Where(name => !name.Contains(Redaction.Mask, StringComparison.Ordinal)).Take(2).ToArray() is [_, ..] examples
-            ? $"This includes {Phrases.FormatAll(examples)}."
-            : null;
+            finding.IsCertainSingleFailure && finding.Services.All(s => !s.IsWhole || s.ServiceId == finding.NodeId);
+        var names = finding.Services.Where(s => s.Backends is null).SelectMany(s => s.Routes.Concat(s.Jobs)).ToList();
+        return isPartialOutage && names.Count > 0 ? DescribeRoutes(names[0], names.Count) : null;
     }
 
-    private static string DescribeEntries(FailingCallPath path) =>
-        path switch
+    private static string DescribeRoutes(string example, int count) =>
+        count switch
         {
-            _ when path.Entry.Contains(Redaction.Mask, StringComparison.Ordinal) => Phrases.FormatCount(
-                path.EntryCount,
-                "route",
-                "routes"
-            ),
-            { EntryCount: 1 } => path.Entry,
-            _ => $"{path.Entry} and {Phrases.FormatCount(path.EntryCount - 1, "other route or job", "other routes or jobs")}",
+            _ when example.Contains(Redaction.Mask, StringComparison.Ordinal) =>
+                $"This affects {Phrases.FormatCount(count, "route", "routes")}.",
+            1 => $"This affects {example}.",
+            _ => $"This affects {example} and {Phrases.FormatCount(count - 1, "other route or job", "other routes or jobs")}.",
         };
 }

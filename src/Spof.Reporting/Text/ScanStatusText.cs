@@ -82,9 +82,11 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
 
         if (firstRisk is null)
         {
-            return assessment.System.Targets.IsEmpty
+            var notes = assessment.UnacceptedFindings.Select(finding => $"'{finding.NodeName}'").Distinct().ToArray();
+            var command = commands.FormatScanCommand("-v", "detailed");
+            return notes.Length == 0
                 ? [""]
-                : [$"List all notes with '{commands.FormatScanCommand("-v", "detailed")}'.", ""];
+                : [$"List the notes about {Phrases.FormatAll(notes, 2)} with '{command}'.", $"List the notes with '{command}'."];
         }
 
         var explain = commands.FormatExplainCommand(GetUniqueName(firstRisk.Findings[0]));

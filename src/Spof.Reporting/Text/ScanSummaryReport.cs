@@ -23,6 +23,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             FormatHeader(),
             .. shown.Select(FormatRisk),
             omitted is null ? [] : Wrap("", $"{omitted}. See '{commands.FormatScanCommand("-v", "normal")}'."),
+            shown.Count == 0 ? FormatSafeComponents() : [],
             FormatQuestions(MaxNamesInQuestion),
             [
                 .. new ScanStatusText(assessment, screen, commands)
@@ -78,6 +79,18 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             ChangeText.DescribePackageDifference(changes),
         ];
         return [.. title, .. sentences.OfType<string>().SelectMany(sentence => Wrap("", sentence))];
+    }
+
+    /// <summary>Shows what a scan without a risk has checked.</summary>
+    private List<string> FormatSafeComponents()
+    {
+        var rows = assessment.FailureModes.Rows.Where(row => row.Status == FailureModeStatus.Safe);
+        return rows.Select(row => $"'{row.Name}'").Distinct().ToArray() is [_, ..] names
+            ? Mark(
+                screen.FormatGreen("✓"),
+                $"{Phrases.FormatAll(names, MaxNamesInQuestion)} can lose an instance without an outage."
+            )
+            : [];
     }
 
     private List<string> FormatRisk(Risk risk)

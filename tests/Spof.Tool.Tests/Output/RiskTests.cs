@@ -110,6 +110,27 @@ public sealed class RiskTests
         Assert.Equal(isOptional, screen.Contains("Only 1 route is known to require 'Redis (cache)'", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(6, false)]
+    public async Task A_service_that_few_routes_and_the_startup_require_is_a_contradiction(int count, bool isContradiction)
+    {
+        const string Call = """new HttpClient().PostAsync("https://api.stripe.com/a", null)""";
+        var routes = Enumerable.Range(1, count).Select(i => $"""app.MapPost("/{i}", () => {Call});""");
+        var system = new SmallSystem().AddProgram("desk", $"await {Call};", Route + string.Concat(routes)).Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Equal(
+            isContradiction,
+            screen.Contains("Only 1 route requires 'api.stripe.com', but desk cannot start", StringComparison.Ordinal)
+        );
+        Assert.Equal(
+            !isContradiction,
+            screen.Contains("6 routes of desk are down, and desk cannot restart", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public async Task Replicas_that_are_replaced_at_once_are_quoted_with_the_strategy()
     {
@@ -295,7 +316,7 @@ public sealed class RiskTests
             "affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: "
             + "[{ topologyKey: topology.kubernetes.io/zone, labelSelector: { matchLabels: { app: desk } } }] } }";
         var system = new SmallSystem().AddProgram("desk", "", Route).Deploy("desk", 2, pod: Spread);
-        Assert.Contains(": no single point of failure", await GetScreenAsync(system), StringComparison.Ordinal);
+        Assert.Matches(": no single point of failure.*\n\n✓ 'desk' can lose an instance", await GetScreenAsync(system));
 
         var assessment = await system
             .AddFile("desk/appsettings.json", """{ "Rates": "https://rates.vendor.com/a.xml" }""")

@@ -41,11 +41,13 @@ const DRAWN_AS = { objectstore: 'database', searchengine: 'database', volume: 'd
 
 const createIcon = kind => createSvgElement('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': true }, createSvgElement('path', { d: ICONS[DRAWN_AS[kind] ?? kind] ?? ICONS.node }));
 
-/** Inserts line break opportunities after the separators in a name, so that it does not wrap within a word. */
-const addWordBreaks = name => name.split(/(?<=[._/:])|(?<=[a-z]{3})(?=[A-Z])/).flatMap((word, i) => i ? [h('wbr'), word] : [word]);
+const MAX_WHOLE_WORD_LENGTH = 32;
 
-/** Lets a text wrap only at its spaces, so that no name breaks at a hyphen. Only a word that is wider than its container breaks. */
-const keepWordsWhole = text => text.split(/( )/).map(word => /\w[-/]/.test(word) ? h('span.word', word) : word);
+/** Lets a text wrap only at its spaces. A word that may not fit any line can also wrap after its separators. */
+const keepWordsWhole = text => text.split(/( )/).flatMap(word => {
+  if (word.length <= MAX_WHOLE_WORD_LENGTH) return /\w[-/]/.test(word) ? [h('span.word', word)] : [word];
+  return word.split(/(?<=[._/:])/).flatMap((part, i) => i ? [h('wbr'), part] : [part]);
+});
 
 /** Creates a badge that shows a state by shape, label and color. */
 const createBadge = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
@@ -67,7 +69,7 @@ const createPagedList = (selector, items, draw, size) => (list => [list, appendP
 
 function createTable({ title, note, head, rows }, size) {
   const body = h('tbody');
-  const more = appendPaged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : addWordBreaks(cell)))), size);
+  const more = appendPaged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : keepWordsWhole(cell)))), size);
   return h('section.sheet', h('h2', title), h('p.faint', note),
     rows.length ? [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more] : h('p', 'Nothing to list.'));
 }

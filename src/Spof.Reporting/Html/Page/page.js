@@ -67,11 +67,11 @@ const isDomainLost = id => losses.has(id) || (target.nodes.has(id) && isDomainLo
 function createCard(part, share) {
   const [tone, word] = (isDomainLost(share?.domainId) ? ['gone', 'failed'] : getComponentStatus(part)) ?? (!outcome && part.level ? [part.level, 'SPOF'] : []);
   return createButton(`part ${part.id} ${share?.domainId}`, [
-    createIcon(part.kind), h('b', addWordBreaks(part.name)), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && createBadge(tone, word),
+    createIcon(part.kind), h('b', keepWordsWhole(part.name)), h('small', part.what, share?.instances < part.instances && `, ${share.instances} here`), tone && createBadge(tone, word),
   ], () => navigate({ part: part.id, ...getActiveTab() === 'services' && { tab: 'map' } }), { ...getSelectionAttributes(part), class: `card ${tone ?? ''} ${outcome && tone ? 'hit' : ''}` });
 }
 
-const createDomainHeading = domain => createButton(`part ${domain.id}`, [h('small', domain.kind), h('b', addWordBreaks(domain.name)), isDomainLost(domain.id) ? createBadge('gone', 'failed') : !outcome && domain.level && createBadge(domain.level, 'SPOF')],
+const createDomainHeading = domain => createButton(`part ${domain.id}`, [h('small', domain.kind), h('b', keepWordsWhole(domain.name)), isDomainLost(domain.id) ? createBadge('gone', 'failed') : !outcome && domain.level && createBadge(domain.level, 'SPOF')],
   () => navigate({ part: domain.id }), { ...getSelectionAttributes(domain), class: 'title' });
 
 function createMap(view, fallen) {
@@ -119,8 +119,8 @@ function describeImpact() {
 function createServiceStateRow({ name, routes, state }) {
   const worst = routes.filter(route => route.state === state).length;
   const share = state > UP && worst < routes.length && h('small', ' in part');
-  return h('details', h('summary', h('span', addWordBreaks(name), share), createBadge(...ROUTE_STATES[state])),
-    createPagedList('ul.entries', routes.toSorted((a, b) => b.state - a.state), route => h('li', h('span', addWordBreaks(route.name)), createBadge(...ROUTE_STATES[route.state])), 8));
+  return h('details', h('summary', h('span', keepWordsWhole(name), share), createBadge(...ROUTE_STATES[state])),
+    createPagedList('ul.entries', routes.toSorted((a, b) => b.state - a.state), route => h('li', h('span', keepWordsWhole(route.name)), createBadge(...ROUTE_STATES[route.state])), 8));
 }
 
 function createImpactPanel(fallen) {
@@ -134,13 +134,13 @@ function createImpactPanel(fallen) {
 /** Creates a row of the service table. Its routes are rendered when the row is first expanded. */
 function createServiceRow(service) {
   const routes = h('div'), position = target.services.indexOf(service);
-  const createRouteRow = one => h('li', h('span.route', addWordBreaks(one.name)), h('span', (one.dependencies.length ? one.dependencies : ['no remote dependencies']).map(line => h('p', line))));
+  const createRouteRow = one => h('li', h('span.route', keepWordsWhole(one.name)), h('span', (one.dependencies.length ? one.dependencies : ['no remote dependencies']).map(line => h('p', line))));
   const toggle = async () => {
     await detailsLoaded;
     if (!routes.hasChildNodes()) routes.append(...createPagedList('ul.routes', target.routes[position], createRouteRow, 25));
   };
   return h('details', { toggle },
-    h('summary', h('b', createBadge(service.tone, h('span.unseen', { error: 'at risk', up: 'redundant', open: 'unknown' }[service.tone])), h('span', addWordBreaks(service.name))),
+    h('summary', h('b', createBadge(service.tone, h('span.unseen', { error: 'at risk', up: 'redundant', open: 'unknown' }[service.tone])), h('span', keepWordsWhole(service.name))),
       h('small', service.size), h('span', service.summary.map((clause, i) => h(i ? 'span.clause.faint' : 'span.clause', clause)))),
     routes);
 }
@@ -151,7 +151,7 @@ const createServiceTable = size => h('section.sheet', h('h2', 'Services'), h('p.
 
 const createRiskRow = risk => h('li',
   h('div.bar', createBadge(risk.level, risk.level), h('small', risk.rule)), h('p', keepWordsWhole(risk.text)),
-  risk.lines.map(([at, text]) => h('code', h('span.faint', at.split(/(?<=\/)/).map(part => h('span.word', part))), '\n', keepWordsWhole(text))), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
+  risk.lines.map(([at, text]) => h('code', h('span.faint', keepWordsWhole(at)), '  ', text)), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
   h('div.row.controls', target.nodes.has(risk.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(risk.node), { class: 'link' }),
     createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: risk.node }), { class: 'link' })));
 
@@ -190,8 +190,7 @@ function createPrimaryMap() {
 }
 
 const createServicesTab = () => h('div.stack',
-  h(target.risks.length ? 'div.overview.even' : 'div', createRiskList(10), target.failureModes.length > 0 && createPrimaryMap()),
-  target.failureModes.length > 0 && createFailureModeTable(8), createServiceTable(20));
+  createRiskList(10), target.failureModes.length > 0 && [createFailureModeTable(8), createPrimaryMap()], createServiceTable(20));
 
 const formatFixTitle = one => `${target.nodes.get(one.node)?.name ?? one.id}: ${one.text}`;
 
@@ -209,8 +208,8 @@ function createSelectionPanel() {
   const lost = losses.get(node.id), fixes = (target.fixes ?? []).filter(one => one.node === node.id && one.model);
   const createLinks = (title, edges, end) => edges?.length > 0 && [h('h3', title), createPagedList('div.row', edges, edge => createButton(undefined, edge[end].name, () => navigate({ part: edge[end].id }), { class: 'link' }), 6)];
   const callers = target.callers?.[node.id];
-  const createLines = (title, lines) => lines?.length > 0 && [h('h3', title), createPagedList('div', lines, line => h('p.faint', addWordBreaks(line)), 3)];
-  return h('section.sheet.selection', h('h2', addWordBreaks(node.name)), h('p.faint', node.what ?? node.kind, node.whose && ` · ${node.whose}`), outcome && h('p.verdict', describeImpact()),
+  const createLines = (title, lines) => lines?.length > 0 && [h('h3', title), createPagedList('div', lines, line => h('p.faint', keepWordsWhole(line)), 3)];
+  return h('section.sheet.selection', h('h2', keepWordsWhole(node.name)), h('p.faint', node.what ?? node.kind, node.whose && ` · ${node.whose}`), outcome && h('p.verdict', describeImpact()),
     h('div.row.actions',
       createButton('lose', lost === 0 ? 'Restore' : 'Simulate failure', () => (lost === 0 ? restore : simulateFailure)(node.id), { class: lost === 0 ? undefined : 'primary' }),
       lost !== 0 && node.instances > (lost ?? 0) + 1 && createButton('one', 'Fail one instance', () => navigate({ one: [...state.getAll('one'), node.id] }))),
@@ -252,10 +251,10 @@ function handleMapKey(event) {
 }
 
 const createFindingRow = (finding, isOpen) => h('details', { open: isOpen ? '' : undefined },
-  h('summary', createBadge(finding.level, finding.level), h('b', addWordBreaks(finding.name)), h('span', finding.state && h('em', finding.state), finding.message)),
+  h('summary', createBadge(finding.level, finding.level), h('b', keepWordsWhole(finding.name)), h('span', finding.state && h('em', finding.state), finding.message)),
   h('div.evidence',
     h('ol.chain', finding.chain.map(hop => h(hop.isInferred ? 'li.inferred' : 'li', h('small', `${hop.layer} · ${hop.at}${hop.isInferred ? ' · inferred' : ''}${hop.whose ? ` · ${hop.whose}` : ''}`), h('code', hop.text)))),
-    h('div', finding.services.length > 0 && [h('h3', finding.impactLabel), h('ul.plain', finding.services.map(service => h('li', addWordBreaks(service))))],
+    h('div', finding.services.length > 0 && [h('h3', finding.impactLabel), h('ul.plain', finding.services.map(service => h('li', keepWordsWhole(service))))],
       h('h3', 'Fix'), h('p', finding.fix),
       finding.edit && [h('h3', 'Edit of spof fix'), h('p', finding.edit.text), h('pre.edit', finding.edit.lines.join('\n'))],
       h('h3', `Severity of ${finding.rule}`), h('p.faint', finding.basis),
