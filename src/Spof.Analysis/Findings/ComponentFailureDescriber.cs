@@ -214,7 +214,11 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
     /// </summary>
     private string? FindMitigation(Component failed, FailureImpacts impacts)
     {
-        if (failed is { Kind: ComponentKind.ThirdParty, IsIdentityProvider: true } && impacts.Modes is [OperationMode.Start])
+        if (
+            failed is { Kind: ComponentKind.ThirdParty, IsIdentityProvider: true }
+            && impacts.Modes is [OperationMode.Start]
+            && !HasOtherClient(failed)
+        )
         {
             return "running instances keep the signing keys of this identity provider";
         }
@@ -259,6 +263,16 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
 
         bool IsOwnBackgroundWork(EntryPoint entryPoint) =>
             entryPoint.Kind == EntryPointKind.Consumer && RunsIn(entryPoint, failed);
+    }
+
+    /// <summary>Returns true if a route may call an identity provider with a client other than the one that loads its keys.</summary>
+    private bool HasOtherClient(Component provider)
+    {
+        var clientIds = index
+            .Target.Dependencies.Where(d => d.Strength != DependencyStrength.Soft && d.Targets.Contains(provider.Id))
+            .ToLookup(d => d.Phase == UsagePhases.Startup, d => d.CodeDependencyIds.FirstOrDefault()?.Split('@')[0]);
+        return provider.Technology == ProductImages.TokenIssuer
+            && clientIds[false].Except(clientIds[true]).OfType<string>().Any();
     }
 
     private bool HasOnlyUnresolvedWork(Component component)

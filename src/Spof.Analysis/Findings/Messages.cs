@@ -52,6 +52,7 @@ internal static class Messages
             || finding.Services.Where(s => s.Backends is null && s.ServiceId != finding.NodeId).ToList()
                 is not [{ Routes.Length: > 0 and <= MaxMinorRoutes and var count, Jobs.IsEmpty: true } service]
             || service.Name != blocked
+            || finding.Properties.ContainsKey(SingleFailureDescription.IdentityProviderProperty)
         )
         {
             return null;
@@ -69,10 +70,9 @@ internal static class Messages
         }
 
         var names = finding.Services.Where(s => s.Backends is null && s.ServiceId != finding.NodeId).Select(s => s.Name).ToList();
-        var effect =
-            finding.Properties.ComponentKind == ComponentKind.IdentityProvider
-                ? "cannot validate tokens after a restart without it"
-                : "cannot start without it";
+        var effect = finding.Properties.ContainsKey(SingleFailureDescription.IdentityProviderProperty)
+            ? "cannot validate tokens after a restart without it"
+            : "cannot start without it";
         return names.Count == 0
             ? null
             : $"No route is known to require it, but {Phrases.FormatAll([.. names], MaxListedServices)} {effect}.";

@@ -5,6 +5,9 @@ namespace Spof.Analysis.Findings;
 /// <summary>Holds the values of a single-failure finding that depend on whether a component or a failure domain fails.</summary>
 internal sealed record SingleFailureDescription
 {
+    /// <summary>The finding property that is present if the component signs in users or issues tokens.</summary>
+    public const string IdentityProviderProperty = "identityProvider";
+
     public required string RuleId { get; init; }
 
     public required FailureClass Class { get; init; }
@@ -56,6 +59,11 @@ internal sealed record SingleFailureDescription
         if (component.Technology is { } technology)
         {
             properties.Add("technology", technology);
+        }
+
+        if (component.IsIdentityProvider)
+        {
+            properties.Add(IdentityProviderProperty, "true");
         }
 
         if (component.Failover.Seconds is { } seconds)

@@ -29,7 +29,9 @@ internal static class MissingInput
             assessment.Basis == AssessmentBasis.Inconclusive
             && !system.HasProductionDeployment
             && system.Gaps.FirstOrDefault(gap => gap.Deploys is not null) is { } unread
-            ? Phrases.Uncapitalize(Phrases.GetFirstSentence(UnreadFormatAdvice.GetAdvice(unread.Deploys!)).TrimEnd('.'))
+            ? Phrases.Uncapitalize(
+                Phrases.GetFirstSentence(UnreadFormatAdvice.GetAdvice(unread.Deploys!)).Split(", and add")[0].TrimEnd('.')
+            )
             : null;
     }
 }

@@ -223,7 +223,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
         ];
         if (unpublishedAppHostIds.Length > 0)
         {
-            yield return $"No publisher or external endpoint was found for {Phrases.FormatList(unpublishedAppHostIds, 2)}, so single instances are notes. Use --target to analyze it as production.";
+            yield return $"Single instances are notes without --target, because no publisher or external endpoint was found for {Phrases.FormatList(unpublishedAppHostIds, 2)}.";
         }
     }
 

@@ -24,9 +24,11 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             return [remark, DescribeNextSteps(firstRisk, DescribeOmitted(otherRemarks.Length, gaps.Length))];
         }
 
-        var notice = gaps.FirstOrDefault() ?? _header.DescribeAlternatives().FirstOrDefault() ?? DescribeObservations() ?? "";
+        var notice = FitOnLine(
+            gaps.FirstOrDefault() ?? _header.DescribeAlternatives().FirstOrDefault() ?? DescribeObservations() ?? ""
+        );
         var nextSteps = DescribeNextSteps(firstRisk, DescribeOmitted(remarks.Length, gaps.Length - 1));
-        if (gaps.Length == 0 || MissingInput.FindRequest(assessment) is not { } request)
+        if (gaps.Length == 0 || MissingInput.FindRequest(assessment) is not { } request || request.Length >= screen.Width)
         {
             return [notice, nextSteps];
         }
@@ -40,6 +42,22 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
         var withRequest = $"To learn more, {request}.";
         var isMoreUseful = withRequest.Length <= screen.Width && !assessment.System.Gaps.Any(gap => gap.IsError);
         return [isMoreUseful ? withRequest : notice, nextSteps];
+    }
+
+    /// <summary>Cuts a notice after a word. It keeps its first path whole, even if the terminal must then wrap it.</summary>
+    private string FitOnLine(string notice)
+    {
+        const string Ellipsis = " …";
+
+        if (notice.Length <= screen.Width)
+        {
+            return notice;
+        }
+
+        var words = notice.Split(' ');
+        var fitting = WrappedText.Wrap("", notice, screen.Width - Ellipsis.Length)[0].Split(' ').Length;
+        var count = Math.Max(fitting, Array.FindIndex(words, word => word.Contains('/')) + 1);
+        return count >= words.Length ? notice : string.Join(' ', words[..count]) + Ellipsis;
     }
 
     private string? DescribeObservations()
