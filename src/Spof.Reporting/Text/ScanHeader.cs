@@ -32,6 +32,13 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
             .. DescribeUnreachedComponents(),
         ];
 
+    /// <summary>Returns the number of dependencies that <c>spof prove</c> observed; null if there is none.</summary>
+    public string? DescribeObservations()
+    {
+        var count = assessment.System.Assumptions.Count(assumption => assumption.Basis == PremiseBasis.Confirmed);
+        return count == 0 ? null : $"Observed by spof prove: {Phrases.FormatCount(count, "dependency", "dependencies")}.";
+    }
+
     /// <summary>Returns sentences about the targets and variants that were not analyzed.</summary>
     public IEnumerable<string> DescribeAlternatives()
     {

@@ -25,7 +25,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
         }
 
         var notice = FitOnLine(
-            gaps.FirstOrDefault() ?? _header.DescribeAlternatives().FirstOrDefault() ?? DescribeObservations() ?? ""
+            gaps.FirstOrDefault() ?? _header.DescribeAlternatives().FirstOrDefault() ?? _header.DescribeObservations() ?? ""
         );
         var nextSteps = DescribeNextSteps(firstRisk, DescribeOmitted(remarks.Length, gaps.Length - 1));
         if (gaps.Length == 0 || MissingInput.FindRequest(assessment) is not { } request || request.Length >= screen.Width)
@@ -58,12 +58,6 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
         var fitting = WrappedText.Wrap("", notice, screen.Width - Ellipsis.Length)[0].Split(' ').Length;
         var count = Math.Max(fitting, Array.FindIndex(words, word => word.Contains('/')) + 1);
         return count >= words.Length ? notice : string.Join(' ', words[..count]) + Ellipsis;
-    }
-
-    private string? DescribeObservations()
-    {
-        var count = assessment.System.Assumptions.Count(assumption => assumption.Basis == PremiseBasis.Confirmed);
-        return count == 0 ? null : $"Observed by spof prove: {Phrases.FormatCount(count, "dependency", "dependencies")}.";
     }
 
     /// <summary>Returns a clause about the most important thing that only <c>spof doctor</c> lists; null if there is none.</summary>
@@ -100,7 +94,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
 
         if (firstRisk is null)
         {
-            var notes = assessment.UnacceptedFindings.Select(finding => $"'{finding.NodeName}'").Distinct().ToArray();
+            var notes = ListNoteSubjects();
             var command = commands.FormatScanCommand("-v", "detailed");
             return notes.Length == 0
                 ? [""]
@@ -115,6 +109,13 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
 
         var fix = $"Preview edits with '{commands.FormatFixCommand()}'";
         return [$"{fix}, or the details with '{explain}'.", $"{fix}."];
+    }
+
+    private string[] ListNoteSubjects()
+    {
+        var unusedHosts = assessment.System.Targets.SelectMany(UnusedSettings.FindHosts).Select(host => host.Id).ToHashSet();
+        var notes = assessment.UnacceptedFindings.Where(finding => !unusedHosts.Contains(finding.NodeId));
+        return [.. notes.Select(finding => $"'{finding.NodeName}'").Distinct()];
     }
 
     private string GetUniqueName(Finding finding) =>

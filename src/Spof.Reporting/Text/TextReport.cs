@@ -75,6 +75,7 @@ public sealed class TextReport(
             .. header.DescribeGaps(),
             .. header.DescribeUnresolvedAddresses(),
             unresolvedCalls,
+            header.DescribeObservations(),
         ];
         foreach (var sentence in sentences.OfType<string>())
         {

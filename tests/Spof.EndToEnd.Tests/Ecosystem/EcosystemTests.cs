@@ -18,7 +18,7 @@ public sealed class EcosystemTests : IDisposable
 
         Assert.True(code == 0, error + report);
         Assert.Contains("| SPOF7001 | 1 | 0 | 2 | 1 | 0 | 0 | 1 | 1.00 |", report);
-        Assert.Contains("shop: 2 risks to fix", report);
+        Assert.Contains("shop: 2 risks", report);
         Assert.Contains("Of 2 errors and warnings, 1 get an edit (0.50), and 0 a safe one (0.00).", report);
     }
 

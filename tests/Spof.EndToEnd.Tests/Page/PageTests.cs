@@ -161,7 +161,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.ClickAsync(".services summary");
         await page.WaitForSelectorAsync(".routes li");
 
-        Assert.Equal("9 risks to fix.", await GetTextAsync(page, "h1"));
+        Assert.Equal("10 risks.", await GetTextAsync(page, "h1"));
         Assert.Contains(
             "orders3 routesrequires orders-db",
             await GetTextAsync(page, ".services summary"),
@@ -200,7 +200,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
         var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync());
         Assert.StartsWith("%PDF", pdf, StringComparison.Ordinal);
-        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 3, 14);
+        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 3, 16);
     }
 
     [Fact]

@@ -28,7 +28,8 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
 
         Assert.Matches($"GET /filtered +may need {Rates}", before.Out);
         Assert.Matches($"GET /filtered +requires {Rates}", (await shop.RunAsync("routes")).Out);
-        Assert.Contains("Observed by spof prove: 1 dependency.", (await shop.RunAsync("scan")).Out, StringComparison.Ordinal);
+        var summary = await shop.RunAsync("scan", "-v", "normal");
+        Assert.Contains("Observed by spof prove: 1 dependency.", summary.Out, StringComparison.Ordinal);
 
         File.AppendAllText(shop["Shop/Program.cs"], "// changed\n");
         Assert.Matches($"GET /filtered +may need {Rates}", (await shop.RunAsync("routes")).Out);
