@@ -113,6 +113,12 @@ internal static class UrlPathRedactor
     /// <param name="followsKeyWord">True if <see cref="IsSegmentPrecedingKey"/> holds for an earlier segment of the route.</param>
     public static string RedactRouteSegment(string segment, bool followsKeyWord)
     {
+        // A single character, as in "/@{user}", separates parameters and cannot be a key.
+        if (segment.Length == 1 && !char.IsLetterOrDigit(segment[0]))
+        {
+            return segment;
+        }
+
         var redacted = RedactPath("/" + segment).Substring(1);
         return followsKeyWord && !ConsistsOfReadableNames(redacted, mayBeKey: false) ? Redaction.Mask : redacted;
     }

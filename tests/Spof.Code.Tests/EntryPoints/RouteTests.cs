@@ -387,6 +387,7 @@ public sealed class RouteTests
     [InlineData(""" "/hook/{id}-Zk81xQ93LmPa77vTw2-{v=1}" """, "/hook/{id}***{v}")]
     [InlineData("""settings["Zk81xQ93LmPa77vTw2"]""", "/{…}")]
     [InlineData(""" "/invoice106/{id}" """, "/invoice106/{id}")]
+    [InlineData(""" "/@{user}/{name}@{host}" """, "/@{user}/{name}@{host}")]
     [InlineData(""" "/hook/in/invoice106" """, "/hook/in/***")]
     [InlineData(""" "/files/{name}.{kind?}" """, "/files/{name}.{kind?}")]
     public async Task A_secret_beside_a_parameter_is_not_shown(string path, string shown) =>
