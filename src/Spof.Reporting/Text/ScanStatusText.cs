@@ -94,11 +94,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
 
         if (firstRisk is null)
         {
-            var notes = ListNoteSubjects();
-            var command = commands.FormatScanCommand("-v", "detailed");
-            return notes.Length == 0
-                ? [""]
-                : [$"List the notes about {Phrases.FormatAll(notes, 2)} with '{command}'.", $"List the notes with '{command}'."];
+            return ListNoteForms();
         }
 
         var explain = commands.FormatExplainCommand(GetUniqueName(firstRisk.Findings[0]));
@@ -111,11 +107,23 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
         return [$"{fix}, or the details with '{explain}'.", $"{fix}."];
     }
 
-    private string[] ListNoteSubjects()
+    private string[] ListNoteForms()
     {
         var unusedHosts = assessment.System.Targets.SelectMany(UnusedSettings.FindHosts).Select(host => host.Id).ToHashSet();
         var notes = assessment.UnacceptedFindings.Where(finding => !unusedHosts.Contains(finding.NodeId));
-        return [.. notes.Select(finding => $"'{finding.NodeName}'").Distinct()];
+        string[] names = [.. notes.Select(finding => $"'{finding.NodeName}'").Distinct()];
+        if (names.Length == 0)
+        {
+            return [""];
+        }
+
+        var subjects = Phrases.FormatAll(names, 2);
+        return
+        [
+            $"List the notes about {subjects} with '{commands.FormatScanCommand("-v", "detailed")}'.",
+            $"Add '-v detailed' to list the notes about {subjects}.",
+            "Add '-v detailed' to list the notes.",
+        ];
     }
 
     private string GetUniqueName(Finding finding) =>

@@ -368,6 +368,27 @@ public sealed class RiskTests
         );
     }
 
+    [Theory]
+    [InlineData("shop", "List the notes about 'desk' with 'spof scan shop -v detailed'.")]
+    [InlineData("a/folder/with/a/path/that/does/not/fit/on/the/line", "Add '-v detailed' to list the notes about 'desk'.")]
+    public async Task A_screen_without_risks_names_the_subjects_of_its_notes(string path, string sentence)
+    {
+        var assessment = await new SmallSystem().Deploy("desk", 2).ScanAsync();
+        using var screen = new StringWriter();
+
+        new ScanSummaryReport(
+            screen,
+            assessment,
+            new(80, HasColor: false),
+            FollowUpCommands.Default with
+            {
+                Path = path,
+            }
+        ).Write();
+
+        Assert.Contains(sentence, screen.ToString(), StringComparison.Ordinal);
+    }
+
     private static SmallSystem CreateProbedDesk(string timing) =>
         new SmallSystem()
             .AddProgram(
