@@ -123,8 +123,8 @@ internal static class Fixes
     );
 
     public static readonly Remedy TreatCacheErrorAsMiss = new(
-        "Treat a cache error as a miss, with a short timeout.",
-        "This is safe only for data that has another source. That source then carries the full load, so check that it can."
+        "If its data has another source, treat a cache error as a miss; otherwise, add a standby.",
+        "Use a short timeout. The other source then carries the full load, so check that it can."
     );
 
     public static readonly Remedy AddFallback = new(
@@ -302,10 +302,11 @@ internal static class Fixes
         var calls = target.Dependencies.Where(d => d.Targets.Contains(service.Id)).ToList();
         return service switch
         {
+            { Technology: "payments" } => ChargeLater,
+
             // OAuth 2.0 providers and CAPTCHA services name their endpoints alike.
             _ when service.IsIdentityProvider || calls.Exists(call => HasEndpoint(call, "/token")) => AddSecondIdentityProvider,
             _ when calls.Exists(call => HasEndpoint(call, "/siteverify")) => ReplaceCaptcha,
-            { Technology: "payments" } => ChargeLater,
             _ when calls.Count > 0 && calls.TrueForAll(IsFromProxy) => GetSingleInstanceFix(ComponentKind.Route),
             _ => AddFallback,
         };

@@ -67,7 +67,7 @@ internal static partial class ComponentFactory
         {
             Id = id,
             Aliases = aliases,
-            Name = RemovePlaceholders(workload.DisplayName ?? workload.Name),
+            Name = RemovePlaceholders(workload.GetReportName()),
             Kind = kind,
             Technology = technology,
             Instances = workload.Instances,

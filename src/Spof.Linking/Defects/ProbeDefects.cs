@@ -96,7 +96,7 @@ internal sealed class ProbeDefects(
         {
             // The kubelet discards the result of a probe that it cannot send, so a liveness probe restarts nothing.
             var problem =
-                $"A probe of '{workload.Name}' names the port '{name}', which its container does not declare. No instance becomes ready.";
+                $"A probe of '{workload.GetReportName()}' names the port '{name}', which its container does not declare. No instance becomes ready.";
             return probe.IsLiveness ? null : new(DefectKind.FailingProbe, problem, DeclarePort, [probe.At, .. deployed.Evidence]);
         }
 
@@ -121,7 +121,9 @@ internal sealed class ProbeDefects(
         }
 
         var mayBeOverridden = configuration.HasUnknownSources || !_container.Arguments.IsEmpty;
-        var unknownPremise = mayBeOverridden ? $"no argument or unread variable changes how '{workload.Name}' listens" : null;
+        var unknownPremise = mayBeOverridden
+            ? $"no argument or unread variable changes how '{workload.GetReportName()}' listens"
+            : null;
         if (_listener.FindAddress() is { } address && probe.Port is { } port && !MayCommandLineSelect(port))
         {
             var listens = mayBeOverridden ? "may listen" : "listens";
@@ -220,7 +222,9 @@ internal sealed class ProbeDefects(
             var dependsOnEnvironment = disabled.When.All(when =>
                 when is { Key: EffectiveConfiguration.EnvironmentKey, And: null }
             );
-            var unknownPremise = dependsOnEnvironment ? null : $"no unread setting of '{workload.Name}' maps {probe.Path}";
+            var unknownPremise = dependsOnEnvironment
+                ? null
+                : $"no unread setting of '{workload.GetReportName()}' maps {probe.Path}";
             return CreateDefect(
                 probe,
                 $"gets 404, because its settings do not map {probe.Path}",
@@ -254,7 +258,7 @@ internal sealed class ProbeDefects(
                 $"calls {probe.Path}, which was not found in the code",
                 CorrectPath,
                 healthEndpoints,
-                $"no library or middleware of '{workload.Name}' answers {probe.Path}"
+                $"no library or middleware of '{workload.GetReportName()}' answers {probe.Path}"
             )
             : null;
     }
@@ -283,7 +287,7 @@ internal sealed class ProbeDefects(
         var harmlessReason = setsOnlyStatus && !isAwaited ? "Compose does not restart an unhealthy container" : null;
         return new(
             DefectKind.FailingProbe,
-            $"A probe of '{workload.Name}' {cause}. {effect}",
+            $"A probe of '{workload.GetReportName()}' {cause}. {effect}",
             fix,
             [probe.At, .. evidence, .. deployed.Evidence]
         )
@@ -305,12 +309,12 @@ internal sealed class ProbeDefects(
 
         var probe = limit.IsOfStartupProbe ? "startup" : "liveness";
         var problem =
-            $"'{workload.Name}' migrates its database before it listens. If that takes over {limit.Seconds} s, its {probe} probe restarts it every time.";
+            $"'{workload.GetReportName()}' migrates its database before it listens. If that takes over {limit.Seconds} s, its {probe} probe restarts it every time.";
         return new(DefectKind.InterruptedStartup, problem, AllowLongerStartup, [limit.At, migration])
         {
             Premise = new(
                 PremiseKind.Behavior,
-                $"a migration of '{workload.Name}' can take over {limit.Seconds} s",
+                $"a migration of '{workload.GetReportName()}' can take over {limit.Seconds} s",
                 PremiseBasis.Unknown
             ),
         };

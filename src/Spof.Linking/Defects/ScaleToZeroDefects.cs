@@ -17,7 +17,7 @@ internal static class ScaleToZeroDefects
             return [];
         }
 
-        var subject = $"'{workload.Name}' scales to zero";
+        var subject = $"'{workload.GetReportName()}' scales to zero";
         return trigger switch
         {
             WakeUpTrigger.None =>

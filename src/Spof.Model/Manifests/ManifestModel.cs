@@ -143,6 +143,9 @@ public sealed record WorkloadDeclaration
     /// <summary>The name for reports if <see cref="Name"/> is only that of a template's parameter; otherwise null.</summary>
     public string? DisplayName { get; init; }
 
+    /// <summary>Returns the name for messages: the <see cref="DisplayName"/> if there is one, otherwise the declared name.</summary>
+    public string GetReportName() => DisplayName ?? Name;
+
     /// <summary>The Kubernetes namespace or Compose project in which short host names are resolved.</summary>
     public required string Scope { get; init; }
 

@@ -249,6 +249,34 @@ public sealed class RiskTests
         Assert.DoesNotContain("appName", screen, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_deployment_defect_uses_the_symbolic_name_too()
+    {
+        const string Template = """
+            param appName string
+            resource updater 'Microsoft.App/containerApps@2023-05-01' = {
+              name: appName
+              properties: { template: { containers: [{ name: 'a', image: 'acme/a:1' }], scale: { minReplicas: 0 } } }
+            }
+            """;
+
+        var screen = await GetScreenAsync(new SmallSystem().AddFile("main.bicep", Template));
+
+        Assert.Contains("'updater' scales to zero", screen, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("https://api.paypal.com/v1/oauth2/token", "Fix: add a fallback (store the order")]
+    [InlineData("https://sso.vendor.com/v1/oauth2/token", "Fix: use a second identity provider")]
+    public async Task The_token_endpoint_of_a_payment_provider_is_no_identity_provider(string url, string fix)
+    {
+        var system = new SmallSystem()
+            .AddProgram("desk", "", $"""app.MapPost("/", () => new HttpClient().PostAsync("{url}", null));""")
+            .Deploy("desk", 2);
+
+        Assert.Contains(fix, await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("/find={text}&top={count}", "This affects GET /find={text}&top={count}.")]
     [InlineData("/hooks/k3J9x7Qw2Zp5Lm8Rt4Vb", "This affects 1 route.")]
