@@ -3,6 +3,11 @@ namespace Spof.Shared;
 /// <summary>Splits names such as <c>DB_HOST</c>, <c>apiKey</c> or <c>Redis:EndPoint</c> into lower-case words.</summary>
 internal static class NameTokenizer
 {
+    private static readonly char[] ExpressionCharacters = ['(', ')', '{', '}', '[', ']', '?', '+', '"'];
+
+    /// <summary>Returns true if the text is the source of an expression that computes a name, so it has no words to show.</summary>
+    public static bool IsExpression(string text) => text.IndexOfAny(ExpressionCharacters) >= 0;
+
     public static List<string> SplitIntoWords(string name)
     {
         var words = new List<string>();

@@ -100,9 +100,8 @@ public sealed record UnlinkedEndpoint(
         IsNamedAfterLocation() ? FormatName(Server.FindByName(Technology!)!, GetClientName()) : Describe();
 
     /// <summary>Returns the name of the client or, if an expression computes it, that of its file.</summary>
-    private string GetClientName() => IsExpression() ? Path.GetFileNameWithoutExtension(Evidence[0].At.Path) : Text;
-
-    private bool IsExpression() => Text.AsSpan().ContainsAny("(){}[]?+\"");
+    private string GetClientName() =>
+        NameTokenizer.IsExpression(Text) ? Path.GetFileNameWithoutExtension(Evidence[0].At.Path) : Text;
 
     private static string FormatName(Server server, string? source) =>
         source switch
@@ -140,7 +139,7 @@ public sealed record UnlinkedEndpoint(
             Text is [>= 'A' and <= 'Z', ..] && Text != server.Name && creation.Text.Contains(Text, StringComparison.Ordinal);
         var isRegisteredName =
             isTypeOrConstant || (Text.Length > 0 && creation.Text.Contains($"\"{Text}\"", StringComparison.Ordinal));
-        return isRegisteredName && !IsExpression() ? Text : FormatLocation(creation);
+        return isRegisteredName && !NameTokenizer.IsExpression(Text) ? Text : FormatLocation(creation);
     }
 }
 

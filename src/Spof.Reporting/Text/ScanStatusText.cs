@@ -72,10 +72,14 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             { UnresolvedCalls.Calls: var count } => $"{Phrases.FormatCount(count, "call was", "calls were")} not resolved",
             { HasCallsIntoMissingPackages: true } => "Packages are not restored",
             _ when gapCount > 0 => $"The scan has {Phrases.FormatCount(gapCount, "other gap", "other gaps")}",
+            _ when HasUnusedAddress() => "A setting has an address without a known call",
             _ when assessment.System.Coverage.Share is < 1 and var share => $"Coverage is {DisplayText.FormatCoverage(share)}",
-            _ when UnusedSettings.FindInFiles(assessment.System).Any() => "A setting has an address without a known call",
             _ => null,
         };
+
+    private bool HasUnusedAddress() =>
+        assessment.System.AnalyzedTargets.SelectMany(UnusedSettings.FindHosts).Any()
+        || UnusedSettings.FindInFiles(assessment.System).Any();
 
     private string DescribeNextSteps(Risk? firstRisk, string? omitted)
     {
@@ -111,7 +115,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
     {
         var unusedHosts = assessment.System.Targets.SelectMany(UnusedSettings.FindHosts).Select(host => host.Id).ToHashSet();
         var notes = assessment.UnacceptedFindings.Where(finding => !unusedHosts.Contains(finding.NodeId));
-        string[] names = [.. notes.Select(finding => $"'{finding.NodeName}'").Distinct()];
+        string[] names = [.. notes.Select(finding => $"'{finding.NodeName}'").Distinct(StringComparer.OrdinalIgnoreCase)];
         if (names.Length == 0)
         {
             return [""];

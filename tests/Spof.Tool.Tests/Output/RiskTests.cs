@@ -417,6 +417,20 @@ public sealed class RiskTests
         Assert.Contains(sentence, screen.ToString(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_screen_reports_a_variable_whose_address_has_no_known_call()
+    {
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "",
+                """app.MapGet("/", () => System.Xml.Linq.XDocument.Load(builder.Configuration["FEED_URL"]));"""
+            )
+            .Deploy("desk", 2, SmallSystem.FormatVariable("FEED_URL", "https://feed.vendor.com/rates.xml"));
+
+        Assert.Contains("A setting has an address without a known call", await GetScreenAsync(system), StringComparison.Ordinal);
+    }
+
     private static SmallSystem CreateProbedDesk(string timing) =>
         new SmallSystem()
             .AddProgram(

@@ -340,9 +340,9 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
 
     /// <summary>Returns the name of the client or, if an expression computes it, that of the file that creates it.</summary>
     private static string GetDisplayName(ClientFact client) =>
-        client.Name.IndexOfAny(['(', '{', '[', '?', '+']) < 0
-            ? client.Name
-            : Path.GetFileNameWithoutExtension(client.Location.SourceTree?.FilePath ?? "");
+        NameTokenizer.IsExpression(client.Name)
+            ? Path.GetFileNameWithoutExtension(client.Location.SourceTree?.FilePath ?? "")
+            : client.Name;
 
     private static string? GetImplementationName(ClientFact client) =>
         client.TypeNames.ToArray() is [var contract, var implementation] && contract == client.Name ? implementation : null;
