@@ -26,9 +26,6 @@ internal static class DiagnosticMessageFormatter
     /// <summary>Returns the first sentence of a message or statement.</summary>
     public static string GetProblem(string message) => SplitIntoSentences(message)[0];
 
-    /// <summary>Returns the last sentence of a statement; empty if it has only one.</summary>
-    public static string GetConsequence(string statement) => SplitIntoSentences(statement).Skip(1).LastOrDefault() ?? "";
-
     /// <summary>
     /// Omits whole sentences until the message fits: first the consequence, then the action. The problem is always kept, so the
     /// result is too long only if the names in that sentence are.

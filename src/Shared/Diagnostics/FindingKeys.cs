@@ -28,4 +28,6 @@ internal static class FindingKeys
     public const string UsesDefaultKeys = "defaultKeys";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";
+    public const string Instances = "instances";
+    public const string ComponentKind = "componentKind";
 }

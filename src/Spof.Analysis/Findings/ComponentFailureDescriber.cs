@@ -89,12 +89,13 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             return DescribeFailoverProblem(component, name);
         }
 
+        // An IP address does not show who runs the server.
+        var outsider = System.Net.IPAddress.TryParse(component.Name, out _) ? "external server" : "third party";
         var isUncertain = impacts.Verdict == OutageCertainty.Possible;
         return component switch
         {
-            { Kind: ComponentKind.ThirdParty } when isUncertain =>
-                $"It is unknown whether the third party {name} has a fallback.",
-            { Kind: ComponentKind.ThirdParty } => $"The third party {name} has no fallback.",
+            { Kind: ComponentKind.ThirdParty } when isUncertain => $"It is unknown whether the {outsider} {name} has a fallback.",
+            { Kind: ComponentKind.ThirdParty } => $"The {outsider} {name} has no fallback.",
             { Instances.Min: null, Replication: ReplicationStyle.Unknown } => $"The redundancy of {name} is unknown.",
             { Instances.Min: null, Instances.Max: not 1 } => $"The replica count of {name} is unknown.",
             { Instances.Min: > 1, Replication: ReplicationStyle.Unknown } =>

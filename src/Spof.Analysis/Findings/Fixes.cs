@@ -119,7 +119,8 @@ internal static class Fixes
 
     public static readonly Remedy UseClusteredBroker = new(
         "Run three members of a broker that supports clustering.",
-        "Mosquitto does not. List all members in the connection, or put a load balancer before them."
+        "Mosquitto does not. Put a load balancer before them, and use persistent sessions on replicated queues. MQTTnet takes one "
+            + "address, so reconnect, subscribe again and retry publishing in your code."
     );
 
     public static readonly Remedy TreatCacheErrorAsMiss = new(
@@ -138,18 +139,19 @@ internal static class Fixes
     );
 
     public static readonly Remedy AddSecondIdentityProvider = new(
-        "Use a second identity provider, or accept the risk.",
-        "Nothing can replace a sign-in or a new token. Longer sessions and reused tokens limit the outage, but delay a revocation."
+        "Accept the risk, or let users link a second identity provider in advance.",
+        "Existing sessions continue during the outage. A second provider needs its own callback path. Identify accounts by issuer "
+            + "and subject, or users get an empty account or that of somebody else."
     );
 
     public static readonly Remedy ReplaceCaptcha = new(
-        "Add a fallback for the CAPTCHA (a rate limit or a manual review).",
-        "Do not accept unchecked requests without a limit, because an attacker can provoke the fallback."
+        "Add a short timeout and a fallback for the CAPTCHA (a manual review or a rate limit).",
+        "Do not accept unchecked requests without a limit. An attacker can provoke the fallback, and use up a limit that users share."
     );
 
-    public static readonly Remedy ChargeLater = new(
-        "Add a fallback (store the order, and charge it later).",
-        "Send an idempotency key, so that a repeated request does not pay twice. Test the fallback regularly."
+    public static readonly Remedy SendPaymentLater = new(
+        "Add a fallback (store the request, and send it later).",
+        "Send an idempotency key, so that a repeated payment is not charged twice. Test the fallback regularly."
     );
 
     public static readonly Remedy UseRollingUpdate = new(
@@ -302,7 +304,7 @@ internal static class Fixes
         var calls = target.Dependencies.Where(d => d.Targets.Contains(service.Id)).ToList();
         return service switch
         {
-            { Technology: "payments" } => ChargeLater,
+            { Technology: "payments" } => SendPaymentLater,
 
             // OAuth 2.0 providers and CAPTCHA services name their endpoints alike.
             _ when service.IsIdentityProvider || calls.Exists(call => HasEndpoint(call, "/token")) => AddSecondIdentityProvider,

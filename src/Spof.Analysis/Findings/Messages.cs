@@ -36,29 +36,8 @@ internal static class Messages
     {
         var consequence = DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
         var retries = finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null;
-        string?[] sentences = DescribeMinorUse(finding) is { } contradiction
-            ? [contradiction, finding.Message, retries]
-            : [finding.Message, retries, consequence];
+        string?[] sentences = [finding.Message, retries, consequence];
         return string.Join(' ', sentences.OfType<string>());
-    }
-
-    /// <summary>Describes a component that a few routes and the startup of one service require; null for any other finding.</summary>
-    private static string? DescribeMinorUse(Finding finding)
-    {
-        const int MaxMinorRoutes = 5;
-
-        if (
-            finding is not { IsCertainSingleFailure: true, CannotRestart.Services: [var blocked], MayBeDown.IsEmpty: true }
-            || finding.Services.Where(s => s.Backends is null && s.ServiceId != finding.NodeId).ToList()
-                is not [{ Routes.Length: > 0 and <= MaxMinorRoutes and var count, Jobs.IsEmpty: true } service]
-            || service.Name != blocked
-            || finding.Properties.ContainsKey(SingleFailureDescription.IdentityProviderProperty)
-        )
-        {
-            return null;
-        }
-
-        return $"Only {Phrases.FormatCount(count, "route requires", "routes require")} '{finding.NodeName}', but {blocked} cannot start without it.";
     }
 
     /// <summary>Describes a component that only startup requires; null for any other finding.</summary>

@@ -1,4 +1,5 @@
 using Spof.Analysis.Graphs;
+using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 
@@ -54,8 +55,8 @@ internal sealed record SingleFailureDescription
     public static ImmutableSortedDictionary<string, string> CreateComponentProperties(Component component)
     {
         var properties = ImmutableSortedDictionary.CreateBuilder<string, string>(StringComparer.Ordinal);
-        properties.Add("componentKind", component.Kind.ToString());
-        properties.Add("instances", component.Instances.ToString());
+        properties.Add(FindingKeys.ComponentKind, component.Kind.ToString());
+        properties.Add(FindingKeys.Instances, component.Instances.ToString());
         if (component.Technology is { } technology)
         {
             properties.Add("technology", technology);

@@ -61,7 +61,7 @@ internal sealed class SingleHostFailure(TargetAnalysis analysis, DomainFailureDe
         }
 
         var impacts = FailureImpacts.Create(analysis.Index.Target.EntryPoints, _hostImpacts, _hostImpacts);
-        var names = Phrases.FormatList(GetStoresFirst().Select(component => $"'{component.Name}'"), maxShown: 3);
+        var names = Phrases.FormatAll([.. GetStoresFirst().Select(component => $"'{component.Name}'")], maxShown: 3);
         return describer.DescribeNamedDomain(FailureClass.Host, HostId!, impacts) with
         {
             Message = $"One host runs the only instance of {names}.",

@@ -40,7 +40,7 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
         var name = own?.Name ?? target.Id;
         if (target.IsDevelopmentSetup)
         {
-            return new(PremiseKind.Production, $"'{name}' is not production", PremiseBasis.Guessed, own?.At)
+            return new(PremiseKind.Production, $"'{target.DescribeSource()}' is not production", PremiseBasis.Guessed, own?.At)
             {
                 Confirmation = CreateEntry([]),
                 Denial = CreateEntry([name]),
@@ -53,7 +53,7 @@ internal sealed class PremiseFactory(SystemModel system, DeploymentTarget target
             .ToList();
         var alternative = candidates.Where(c => !c.IsUnlikely).Select(c => c.Name).Except(analyzed).Take(1);
         var basis = own is null ? PremiseBasis.Read : PremiseBasis.Guessed;
-        return new(PremiseKind.Production, ProductionAlternatives.Describe(name), basis, own?.At)
+        return new(PremiseKind.Production, ProductionAlternatives.Describe(target.DescribeSource()), basis, own?.At)
         {
             Confirmation = CreateEntry(analyzed),
             Denial = CreateEntry(analyzed.Except([name]).Concat(alternative)),

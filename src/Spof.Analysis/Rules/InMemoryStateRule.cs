@@ -58,7 +58,7 @@ internal sealed class InMemoryStateRule : ISystemRule
         var stateFindingsByNode = findings
             .Where(f =>
                 f.RuleId == RuleIds.StateBlocksScaleOut
-                && f.Properties["instances"] == "1"
+                && f.Properties.Instances == "1"
                 && f.Premises.IsEmpty
                 && !f.LevelReasons.Contains(ShortLivedReason)
             )
@@ -142,7 +142,7 @@ internal sealed class InMemoryStateRule : ISystemRule
                 .Empty.Add("class", "dataLoss")
                 .Add(HeldStateProperty, names)
                 .Add(StateCountProperty, $"{holders.Length}")
-                .Add("instances", component.Instances.ToString()),
+                .Add(FindingKeys.Instances, component.Instances.ToString()),
         }.ToFinding(_analysis);
     }
 }

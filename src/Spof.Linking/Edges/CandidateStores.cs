@@ -20,7 +20,7 @@ internal static class CandidateStores
         if (graph.FindComponent(id) is null)
         {
             var product = Phrases.FormatChoice([.. candidates.Select(c => c.Technology).OfType<string>().Distinct()]);
-            var choice = names.Length > 2 ? $"1 of {names.Length}" : Phrases.FormatChoice(names);
+            var choice = names.Length > 2 ? $"{names[0]} or 1 of {names.Length - 1} others" : Phrases.FormatChoice(names);
 
             // The candidates keep the findings about their own settings.
             var shared = first with

@@ -59,7 +59,7 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
             relative.At
         )
         {
-            IsSecretsFileMissing = Helm.HelmValues.IsSecretsFile(relative.Text ?? ""),
+            IsSecretsFileMissing = SecretFiles.HasConventionalName(relative.Text ?? ""),
         };
 
     /// <summary>Returns the YAML documents of a file and records a gap for each document that cannot be parsed.</summary>
@@ -124,7 +124,7 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
     {
         var isMissingSecret = paths.ToLookup(path =>
             path is { At: not null, Text: { } text }
-            && Helm.HelmValues.IsSecretsFile(text)
+            && SecretFiles.HasConventionalName(text)
             && !Files.Contains(RepositoryPath.Resolve(folder, text) ?? "")
         );
         Gaps.AddRange(isMissingSecret[true].Select(path => Helm.HelmValues.CreateMissingSecretsGap(path.At!)));

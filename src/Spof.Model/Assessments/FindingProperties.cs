@@ -69,7 +69,7 @@ public static class FindingProperties
         public bool OnlyReads => properties.GetValueOrDefault(FindingKeys.OnlyReads) == "true";
 
         /// <summary>The replica count of the component, such as "1" or "2 to 4".</summary>
-        public string? Instances => properties.GetValueOrDefault("instances");
+        public string? Instances => properties.GetValueOrDefault(FindingKeys.Instances);
 
         /// <summary>The kind of the setting without which the failure would have no effect.</summary>
         public string? Cause => properties.GetValueOrDefault(Finding.CauseProperty);
@@ -79,7 +79,7 @@ public static class FindingProperties
 
         /// <summary>The function of the component that fails.</summary>
         public ComponentKind? ComponentKind =>
-            Enum.TryParse<ComponentKind>(properties.GetValueOrDefault("componentKind"), out var kind) ? kind : null;
+            Enum.TryParse<ComponentKind>(properties.GetValueOrDefault(FindingKeys.ComponentKind), out var kind) ? kind : null;
 
         /// <summary>The most critical tier that a failure affects, from 0 (most critical) to 3.</summary>
         public int? Tier => int.TryParse(properties.GetValueOrDefault(FindingKeys.Tier), out var tier) ? tier : null;

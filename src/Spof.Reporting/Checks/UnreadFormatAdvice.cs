@@ -31,14 +31,26 @@ internal static class UnreadFormatAdvice
     /// <summary>Returns the advice for a format, which is named as in a gap, such as "Helm".</summary>
     public static string GetAdvice(string format)
     {
-        if (RenderCommandsByFormat.GetValueOrDefault(format) is not { } command)
-        {
-            return "Describe its components under 'nodes' and 'links' in spof.yml, and add the source files to 'exclude'.";
-        }
+        const string Exclude = "and add the source files to 'exclude'";
 
-        var steps = $"the output of '{command}' in the scanned folder, and add the source files to 'exclude' in spof.yml.";
-        return format == "Helm"
-            ? $"Pass the missing chart values with --values or --set, or under 'inputs.manifests.helm' in spof.yml. Alternatively, save {steps}"
-            : $"Save {steps}";
+        var step = Phrases.Capitalize(GetFirstStep(format));
+        return format switch
+        {
+            "Helm" => $"{step}. Alternatively, {DescribeRendering(format)}, {Exclude} in spof.yml.",
+            _ when RenderCommandsByFormat.ContainsKey(format) => $"{step}, {Exclude} in spof.yml.",
+            _ => $"{step}, {Exclude}.",
+        };
     }
+
+    /// <summary>Returns the first step of the advice for a format, as a clause.</summary>
+    public static string GetFirstStep(string format) =>
+        format switch
+        {
+            "Helm" => "pass the missing chart values with --values or --set, or under 'inputs.manifests.helm' in spof.yml",
+            _ when RenderCommandsByFormat.ContainsKey(format) => DescribeRendering(format),
+            _ => "describe its components under 'nodes' and 'links' in spof.yml",
+        };
+
+    private static string DescribeRendering(string format) =>
+        $"save the output of '{RenderCommandsByFormat[format]}' in the scanned folder";
 }

@@ -36,7 +36,7 @@ internal sealed class RiskDescriber(Assessment assessment)
 
         string?[] names =
         [
-            finding.Properties.ClientName is null ? finding.Properties.Host : null,
+            finding.Properties.ClientName ?? finding.Properties.Host,
             finding.NodeName is "Program" or "Startup" ? null : finding.NodeName,
             finding.Properties.Host,
         ];
@@ -106,7 +106,7 @@ internal sealed class RiskDescriber(Assessment assessment)
     private string DescribeProblem(List<Member> members)
     {
         var certain = members.FindAll(member => member.Finding.Condition is null);
-        var isCombined = certain.Count > 1 && RiskList.IsSingleInstance(certain[0].Finding);
+        var isCombined = certain.Count > 1 && FindingCause.FromFinding(certain[0].Finding).IsSingleInstance;
         var effect = members.Exists(member => member.Finding.Properties.ComponentKind?.IsStore() == true)
             ? "the routes and jobs that use it are down"
             : "its routes and jobs are down, and so are their callers";
@@ -126,7 +126,7 @@ internal sealed class RiskDescriber(Assessment assessment)
 
     private string FormatWithLoss(Member member) =>
         _rowsByFailure[member.Finding.Fingerprint].FirstOrDefault() is { Loss.Certain: { Routes: > 0 } or { Jobs: > 0 } } row
-            ? $"{member.Name} ({row.CountLoss()})"
+            ? $"{member.Name} (affects {row.CountLoss()})"
             : member.Name;
 
     private sealed record Member(Finding Finding, string Name);

@@ -1,10 +1,7 @@
-using System.Text.RegularExpressions;
-using Spof.Shared;
-
 namespace Spof.Reporting;
 
 /// <summary>Groups the open errors and warnings by their cause.</summary>
-internal sealed partial class RiskList
+internal sealed class RiskList
 {
     /// <summary>The number of risks that the first screen and the comment describe.</summary>
     public const int MaxShown = 10;
@@ -13,10 +10,10 @@ internal sealed partial class RiskList
     {
         var describer = new RiskDescriber(assessment);
         var findings = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).OrderBy(f => f.IsInBaseline);
-        var groups = findings.GroupBy(f => (GetKind(f), GetVariant(f), f.IsInBaseline)).Select(same => same.ToList()).ToList();
+        var groups = GroupBy(findings, FindingCause.FromFinding);
         if (groups.Count > MaxShown)
         {
-            groups = [.. findings.GroupBy(f => (GetKind(f), f.IsInBaseline)).Select(same => same.ToList())];
+            groups = GroupBy(findings, finding => FindingCause.FromFinding(finding) with { Variant = null });
         }
 
         All = groups.ConvertAll(describer.Describe);
@@ -44,42 +41,6 @@ internal sealed partial class RiskList
             : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join("; ", titles)}";
     }
 
-    /// <summary>Returns true if nothing but its one instance makes a component a single point of failure.</summary>
-    public static bool IsSingleInstance(Finding finding) =>
-        finding is { RuleId: RuleIds.SinglePointOfFailure, Class: FailureClass.Instance, IsCertainSingleFailure: true }
-        && finding.Properties is { Instances: "1", Cause: null, Cluster: null };
-
-    private static Cause GetKind(Finding finding) =>
-        new(
-            finding.RuleId,
-            finding.Class,
-            finding.Properties.Cause,
-            IsSingleInstance(finding),
-            BlocksOnlyStartup: finding.Modes is [OperationMode.Start]
-        );
-
-    /// <summary>
-    /// Returns what else must be equal for findings to share a block: the kind of a store, the consequence
-    /// of a code finding, or the fix of a setting.
-    /// </summary>
-    private static string? GetVariant(Finding finding) =>
-        finding switch
-        {
-            { IsAboutFailure: true, Properties.ComponentKind: { } kind } when kind.IsStore() => kind.ToString(),
-            { IsAboutFailure: true } => null,
-            { TargetId: null } => GetNameOrNumberRegex()
-                .Replace(DiagnosticMessageFormatter.GetConsequence(finding.Statement), ""),
-            _ => finding.Remedy.GetAction(),
-        };
-
-    [GeneratedRegex(@"(?<!\w)'[^']*'|\d+")]
-    private static partial Regex GetNameOrNumberRegex();
-
-    private sealed record Cause(
-        string RuleId,
-        FailureClass? Class,
-        string? Setting,
-        bool IsSingleInstance,
-        bool BlocksOnlyStartup
-    );
+    private static List<List<Finding>> GroupBy(IEnumerable<Finding> findings, Func<Finding, FindingCause> getCause) =>
+        [.. findings.GroupBy(finding => (getCause(finding), finding.IsInBaseline)).Select(same => same.ToList())];
 }

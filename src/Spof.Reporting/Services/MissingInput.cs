@@ -29,9 +29,7 @@ internal static class MissingInput
             assessment.Basis == AssessmentBasis.Inconclusive
             && !system.HasProductionDeployment
             && system.Gaps.FirstOrDefault(gap => gap.Deploys is not null) is { } unread
-            ? Phrases.Uncapitalize(
-                Phrases.GetFirstSentence(UnreadFormatAdvice.GetAdvice(unread.Deploys!)).Split(", and add")[0].TrimEnd('.')
-            )
+            ? UnreadFormatAdvice.GetFirstStep(unread.Deploys!)
             : null;
     }
 }

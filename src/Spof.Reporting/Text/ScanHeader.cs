@@ -71,50 +71,9 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
             return [Phrases.FormatCount(_system.Repositories.Length, "repository", "repositories")];
         }
 
-        string[] sources = [.. _analyzed.Where(t => t.Kind.HasManifests).Select(GetSource).Distinct()];
+        string[] sources = [.. _analyzed.Where(t => t.Kind.HasManifests).Select(t => t.DescribeSource()).Distinct()];
         var projectCount = _system.Projects.Count(project => project.Load.Loader != LoadQuality.PackageLoader);
         return sources.Length > 0 ? sources : [Phrases.FormatCount(projectCount, "project", "projects")];
-    }
-
-    /// <summary>Returns the manifest of a target, or the folder that holds its manifests, or else their format.</summary>
-    private static string GetSource(DeploymentTarget target)
-    {
-        string[] files =
-        [
-            .. target
-                .Components.Where(c => !c.IsExternal)
-                .SelectMany(c => c.Evidence)
-                .Where(e => e.Layer == EvidenceLayer.Manifest)
-                .Select(e => e.At.Path)
-                .Distinct(),
-        ];
-        var manifestPath = files is [var only] ? only : GetCommonFolder(files);
-        if (manifestPath.Length == 0 && files.Length > 0)
-        {
-            manifestPath = files.CountBy(file => file.Split('/')[0]).MaxBy(folder => folder.Value).Key;
-        }
-
-        var source = manifestPath switch
-        {
-            "" => target.Kind.ToString(),
-            "templates" => "Helm chart",
-            var folder when folder.EndsWith("/templates", StringComparison.Ordinal) => folder[..folder.LastIndexOf('/')],
-            var path => path,
-        };
-        return target.Variant is null || source.EndsWith($"/{target.Variant}", StringComparison.Ordinal)
-            ? source
-            : $"{source} with {target.Variant}";
-    }
-
-    private static string GetCommonFolder(string[] files)
-    {
-        var common = files.Length == 0 ? [] : files[0].Split('/')[..^1];
-        foreach (var file in files)
-        {
-            common = [.. common.Zip(file.Split('/')).TakeWhile(p => p.First == p.Second).Select(p => p.First)];
-        }
-
-        return string.Join('/', common);
     }
 
     private string FormatListToFit(IReadOnlyCollection<string> names, Func<string, string> format) =>

@@ -44,7 +44,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
         return [isMoreUseful ? withRequest : notice, nextSteps];
     }
 
-    /// <summary>Cuts a notice after a word. It keeps its first path whole, even if the terminal must then wrap it.</summary>
+    /// <summary>Cuts a notice to one line. If its first path does not fit there, it fills the line that shows the path too.</summary>
     private string FitOnLine(string notice)
     {
         const string Ellipsis = " …";
@@ -54,10 +54,11 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             return notice;
         }
 
-        var words = notice.Split(' ');
-        var fitting = WrappedText.Wrap("", notice, screen.Width - Ellipsis.Length)[0].Split(' ').Length;
-        var count = Math.Max(fitting, Array.FindIndex(words, word => word.Contains('/')) + 1);
-        return count >= words.Length ? notice : string.Join(' ', words[..count]) + Ellipsis;
+        var lines = WrappedText.Wrap("", notice, screen.Width - Ellipsis.Length);
+        var count = Math.Max(1, lines.FindIndex(line => line.Contains('/')) + 1);
+        var shown = string.Join(' ', lines[..count]);
+        var hasRoom = lines[count - 1].Length + Ellipsis.Length <= screen.Width;
+        return count < lines.Count && hasRoom ? shown + Ellipsis : shown;
     }
 
     /// <summary>Returns a clause about the most important thing that only <c>spof doctor</c> lists; null if there is none.</summary>

@@ -27,7 +27,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(system);
 
         Assert.Matches(
-            @"✖ 'desk' \(1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
+            @"✖ 'desk' \(affects 1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
             screen
         );
         Assert.Contains("Fix for 'desk': move the Data Protection keys", screen, StringComparison.Ordinal);
@@ -123,7 +123,7 @@ public sealed class RiskTests
 
         Assert.Equal(
             isContradiction,
-            screen.Contains("Only 1 route requires 'api.stripe.com', but desk cannot start", StringComparison.Ordinal)
+            screen.Contains("Only 1 route is known to require 'api.stripe.com', but desk cannot start", StringComparison.Ordinal)
         );
         Assert.Equal(
             !isContradiction,
@@ -170,6 +170,52 @@ public sealed class RiskTests
     }
 
     [Fact]
+    public async Task Contexts_with_different_providers_share_a_block()
+    {
+        const string Setup = """
+            builder.Services.AddDbContext<Orders>(o => o.UseNpgsql("Host=orders"));
+            builder.Services.AddDbContext<Bills>(o => o.UseSqlServer("Server=bills"));
+            """;
+        const string Routes = """
+            app.MapGet("/orders", (Orders db) => db.SaveChangesAsync());
+            app.MapGet("/bills", (Bills db) => db.SaveChangesAsync());
+            """;
+        const string Types = """
+            class Orders(DbContextOptions<Orders> options) : DbContext(options);
+            class Bills(DbContextOptions<Bills> options) : DbContext(options);
+            """;
+        var system = new SmallSystem()
+            .AddProgram(
+                "desk",
+                Setup,
+                Routes,
+                Types,
+                "Npgsql.EntityFrameworkCore.PostgreSQL",
+                "Microsoft.EntityFrameworkCore.SqlServer"
+            )
+            .Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Single(screen.Split('\n'), line => line.EndsWith("SPOF2003", StringComparison.Ordinal));
+        Assert.Matches("A similar problem (may )?affects? '(Orders|Bills)'", screen);
+    }
+
+    [Fact]
+    public async Task A_signing_key_does_not_share_the_block_of_the_Data_Protection_keys()
+    {
+        const string Setup = """
+            builder.Services.AddAuthentication().AddCookie();
+            builder.Services.AddIdentityServer().AddDeveloperSigningCredential();
+            """;
+        var system = new SmallSystem().AddProgram("desk", Setup, Route, "", "Duende.IdentityServer").Deploy("desk", 2);
+
+        var screen = await GetScreenAsync(system);
+
+        Assert.Equal(2, screen.Split('\n').Count(line => line.EndsWith("SPOF4004", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public async Task A_quoted_line_shows_no_secret()
     {
         const string Setup = """StackExchange.Redis.ConnectionMultiplexer.Connect("cache,password=plain-example");""";
@@ -183,10 +229,10 @@ public sealed class RiskTests
     }
 
     [Theory]
-    [InlineData("login.microsoftonline.com", "Fix: use a second identity provider")]
-    [InlineData("api.stripe.com", "Fix: add a fallback (store the order")]
-    [InlineData("sso.partner.io/connect/token", "Fix: use a second identity provider")]
-    [InlineData("www.google.com/recaptcha/api/siteverify", "Fix: add a fallback for the CAPTCHA")]
+    [InlineData("login.microsoftonline.com", "Fix: accept the risk, or let users link")]
+    [InlineData("api.stripe.com", "Fix: add a fallback (store the request")]
+    [InlineData("sso.partner.io/connect/token", "Fix: accept the risk, or let users link")]
+    [InlineData("www.google.com/recaptcha/api/siteverify", "Fix: add a short timeout and a fallback for the CAPTCHA")]
     [InlineData("graph.microsoft.com", "Fix: add a fallback (queue or cached response)")]
     public async Task The_fix_fits_the_purpose_of_a_third_party(string address, string fix)
     {
@@ -266,8 +312,8 @@ public sealed class RiskTests
     }
 
     [Theory]
-    [InlineData("https://api.paypal.com/v1/oauth2/token", "Fix: add a fallback (store the order")]
-    [InlineData("https://sso.vendor.com/v1/oauth2/token", "Fix: use a second identity provider")]
+    [InlineData("https://api.paypal.com/v1/oauth2/token", "Fix: add a fallback (store the request")]
+    [InlineData("https://sso.vendor.com/v1/oauth2/token", "Fix: accept the risk, or let users link")]
     public async Task The_token_endpoint_of_a_payment_provider_is_no_identity_provider(string url, string fix)
     {
         var system = new SmallSystem()
@@ -321,6 +367,8 @@ public sealed class RiskTests
     [InlineData("secretGenerator: [{ name: db, files: [key=tls.key] }]", false)]
     [InlineData("configMapGenerator: [{ name: db, envs: [.env] }]", false)]
     [InlineData("patches: [{ path: secrets.yaml }]", false)]
+    [InlineData("patches: [{ path: secrets/db.yaml }]", false)]
+    [InlineData("patches: [{ path: external-secrets/replicas.yaml }]", true)]
     [InlineData("patches: [{ path: replicas.yaml }]", true)]
     public async Task A_missing_file_of_a_secret_is_not_invalid_input(string generator, bool isInvalid)
     {

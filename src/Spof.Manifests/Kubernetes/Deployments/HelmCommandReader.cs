@@ -118,7 +118,7 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
             return new(name, ns is not null && PipelineTokens.IsKnown(ns) ? ns : null, values)
             {
                 HasMissingValuesFile = FindMissingFiles(resolution)
-                    .Any(file => PipelineTokens.IsKnown(file) && !HelmValues.IsSecretsFile(file)),
+                    .Any(file => PipelineTokens.IsKnown(file) && !SecretFiles.HasConventionalName(file)),
             };
         }
 
@@ -156,7 +156,7 @@ internal sealed class HelmCommandReader(HelmCommand command, PipelineStep step, 
 
     private IEnumerable<Gap> FindGaps(StepPathResolution resolution)
     {
-        var missingFilesByIsSecret = FindMissingFiles(resolution).ToLookup(HelmValues.IsSecretsFile);
+        var missingFilesByIsSecret = FindMissingFiles(resolution).ToLookup(SecretFiles.HasConventionalName);
         if (DescribeUnresolvedInput(missingFilesByIsSecret.Contains(false)) is { } reason)
         {
             yield return new Gap(

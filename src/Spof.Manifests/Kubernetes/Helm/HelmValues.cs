@@ -14,11 +14,6 @@ internal static partial class HelmValues
     /// </summary>
     public static string[] SetOptionNames { get; } = ["--set-json", "--set", "--set-string", "--set-file", "--set-literal"];
 
-    /// <summary>Returns true for the conventional name of a file with secrets.</summary>
-    public static bool IsSecretsFile(string path) =>
-        path.Contains("secret", StringComparison.OrdinalIgnoreCase)
-        || Path.GetFileName(path).StartsWith(".env", StringComparison.Ordinal);
-
     /// <summary>Creates the gap for a missing secrets file. It is no error, because such files are kept out of Git.</summary>
     public static Gap CreateMissingSecretsGap(SourcePosition at) =>
         new(at, "Helm: the referenced secrets file is not in the scanned files.");
