@@ -205,7 +205,9 @@ public static class SystemAnalyzer
 
         var target = targetAssessments.FirstOrDefault(t => t.TargetId == finding.TargetId);
         var best = target?.Advice.FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId));
-        if (best is null)
+
+        // A fallback for requests does not help a service to start.
+        if (best is null || (best.Kind == FixKind.Fallback && finding.Modes is [OperationMode.Start]))
         {
             return finding;
         }

@@ -20,7 +20,7 @@ internal static class CandidateStores
         if (graph.FindComponent(id) is null)
         {
             var product = Phrases.FormatChoice([.. candidates.Select(c => c.Technology).OfType<string>().Distinct()]);
-            var choice = names.Length > 2 ? $"{names[0]} or 1 of {names.Length - 1} others" : Phrases.FormatChoice(names);
+            var name = names.Length > 2 ? $"one of {names.Length} {product} resources" : $"{product} ({Phrases.FormatChoice(names)})";
 
             // The candidates keep the findings about their own settings.
             var shared = first with
@@ -36,7 +36,7 @@ internal static class CandidateStores
                 shared with
                 {
                     Id = id,
-                    Name = $"{product} ({choice})",
+                    Name = name,
                     CandidateIds = [.. candidates.Select(c => c.Id)],
                 }
             );

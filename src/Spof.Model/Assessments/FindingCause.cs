@@ -7,7 +7,7 @@ namespace Spof.Model;
 /// <param name="IsSingleInstance">True if nothing but its one instance makes a component a single point of failure.</param>
 /// <param name="BlocksOnlyStartup">True if running instances are not affected.</param>
 /// <param name="Variant">
-/// The kind of the store that fails, or the change that resolves a defect; null for the failure of another component.
+/// The kind of the store that fails, or the change that resolves a defect; null if the rest identifies the cause.
 /// </param>
 public sealed record FindingCause(
     string RuleId,
@@ -26,6 +26,8 @@ public sealed record FindingCause(
             && finding.Properties is { Instances: "1", Cause: null, Cluster: null };
         var variant = finding switch
         {
+            // Missing retries are one cause, although each kind of client has its own fix.
+            { RuleId: RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient } => null,
             { IsAboutFailure: false } => finding.Remedy.GetShortAction(),
             { Properties.ComponentKind: { } kind } when kind.IsStore() => kind.ToString(),
             _ => null,

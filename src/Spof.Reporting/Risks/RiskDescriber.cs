@@ -111,7 +111,7 @@ internal sealed class RiskDescriber(Assessment assessment)
             ? "the routes and jobs that use it are down"
             : "its routes and jobs are down, and so are their callers";
         var text = isCombined
-            ? $"{FormatMembers(certain)} each run 1 instance. If one fails, {effect}."
+            ? $"{FormatMembers(certain, "affects ")} each run 1 instance. If one fails, {effect}."
             : FindingText.Describe(members[0].Finding);
         if (!isCombined && certain.Count > 1)
         {
@@ -122,12 +122,22 @@ internal sealed class RiskDescriber(Assessment assessment)
         return possible.Count == 0 ? text : $"{text} A similar problem may affect {FormatMembers(possible)}.";
     }
 
-    private string FormatMembers(List<Member> members) => FormatNames([.. members.Select(FormatWithLoss)]);
+    /// <summary>Lists the members with their losses. The prefix of the first loss says what the numbers mean.</summary>
+    private string FormatMembers(List<Member> members, string prefix = "")
+    {
+        var losses = members.ConvertAll(FindLoss);
+        if (losses.FindIndex(loss => loss is not null) is >= 0 and var first)
+        {
+            losses[first] = prefix + losses[first];
+        }
 
-    private string FormatWithLoss(Member member) =>
+        return FormatNames([.. members.Zip(losses, (member, loss) => loss is null ? member.Name : $"{member.Name} ({loss})")]);
+    }
+
+    private string? FindLoss(Member member) =>
         _rowsByFailure[member.Finding.Fingerprint].FirstOrDefault() is { Loss.Certain: { Routes: > 0 } or { Jobs: > 0 } } row
-            ? $"{member.Name} (affects {row.CountLoss()})"
-            : member.Name;
+            ? row.CountLoss()
+            : null;
 
     private sealed record Member(Finding Finding, string Name);
 }

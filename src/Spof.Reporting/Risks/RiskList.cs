@@ -10,18 +10,19 @@ internal sealed class RiskList
     {
         var describer = new RiskDescriber(assessment);
         var findings = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).OrderBy(f => f.IsInBaseline);
-        var groups = GroupBy(findings, FindingCause.FromFinding);
-        if (groups.Count > MaxShown)
-        {
-            groups = GroupBy(findings, finding => FindingCause.FromFinding(finding) with { Variant = null });
-        }
-
+        List<List<Finding>>[] groupings =
+        [
+            GroupBy(findings, keepsVariant: _ => true),
+            GroupBy(findings, keepsVariant: finding => !finding.IsAboutFailure),
+            GroupBy(findings, keepsVariant: _ => false),
+        ];
+        var groups = Array.Find(groupings, grouping => grouping.Count <= MaxShown) ?? groupings[^1];
         All = groups.ConvertAll(describer.Describe);
     }
 
     /// <summary>
     /// The risks in the order of the ranking. Those that a baseline contains come last. If there would be more than
-    /// <see cref="MaxShown"/>, each kind of cause has only one.
+    /// <see cref="MaxShown"/>, the failures of stores share one, and then each kind of cause has only one.
     /// </summary>
     public List<Risk> All { get; }
 
@@ -41,6 +42,11 @@ internal sealed class RiskList
             : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join("; ", titles)}";
     }
 
-    private static List<List<Finding>> GroupBy(IEnumerable<Finding> findings, Func<Finding, FindingCause> getCause) =>
-        [.. findings.GroupBy(finding => (getCause(finding), finding.IsInBaseline)).Select(same => same.ToList())];
+    private static List<List<Finding>> GroupBy(IEnumerable<Finding> findings, Func<Finding, bool> keepsVariant) =>
+        [
+            .. from finding in findings
+            let cause = FindingCause.FromFinding(finding)
+            group finding by (keepsVariant(finding) ? cause : cause with { Variant = null }, finding.IsInBaseline) into same
+            select same.ToList(),
+        ];
 }
