@@ -37,18 +37,23 @@ internal sealed class ConnectionGuard : EventListener
             return;
         }
 
-        // The program may have replaced Console.Error.
-        var message = Encoding.UTF8.GetBytes($"\n{GuardProtocol.StoppedPrefix}{endPoint}\n");
-        Console.OpenStandardError().Write(message, 0, message.Length);
+        WriteLine(GuardProtocol.StoppedPrefix + endPoint);
         Process.GetCurrentProcess().Kill();
         Thread.Sleep(Timeout.Infinite);
+    }
+
+    /// <summary>Writes a line to standard error, even if the program has replaced <see cref="Console.Error"/>.</summary>
+    public static void WriteLine(string text)
+    {
+        var bytes = Encoding.UTF8.GetBytes($"\n{text}\n");
+        Console.OpenStandardError().Write(bytes, 0, bytes.Length);
     }
 
     /// <summary>
     /// Parses the text of a <see cref="SocketAddress"/>, such as <c>InterNetwork:16:{0,80,127,0,0,1,0,0,0,0,0,0,0,0}</c>.
     /// </summary>
     /// <returns>Null for an address that is not an IP address, such as a Unix domain socket.</returns>
-    private static IPEndPoint? ParseEndPoint(string text)
+    public static IPEndPoint? ParseEndPoint(string text)
     {
         var parts = text.Split(':');
         if (parts[0] is not ("InterNetwork" or "InterNetworkV6"))

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.Tracing;
 using System.Globalization;
 using Spof.Proving.Guard;
 using Spof.Proving.Programs;
@@ -8,12 +9,12 @@ internal static class StartupHook
 {
     private static readonly TimeSpan ParentCheckInterval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Keeps the listener alive.</summary>
-    internal static ConnectionGuard? Guard { get; private set; }
+    /// <summary>Keeps the listeners alive.</summary>
+    internal static EventListener[]? Listeners { get; private set; }
 
     public static void Initialize()
     {
-        Guard = new ConnectionGuard();
+        Listeners = [new ConnectionGuard(), new SocketReporter()];
         new Thread(ExitWithParent) { IsBackground = true }.Start();
     }
 

@@ -32,5 +32,5 @@ app.MapHealthChecks("/health");
 app.MapPost("/guests", () => Results.SignIn(new(new ClaimsIdentity("guest"))));
 app.MapGet("/rooms", (Hotel hotel) => hotel.Rooms.ToListAsync()).RequireAuthorization();
 app.MapPut("/choice", (string room, HttpContext http) => http.Session.SetString("room", room));
-app.MapGet("/choice", (HttpContext http) => http.Session.GetString("room"));
+app.MapGet("/choice", (HttpContext http) => http.Session.GetString("room") ?? "");
 app.Run();

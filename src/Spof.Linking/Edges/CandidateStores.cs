@@ -20,7 +20,8 @@ internal static class CandidateStores
         if (graph.FindComponent(id) is null)
         {
             var product = Phrases.FormatChoice([.. candidates.Select(c => c.Technology).OfType<string>().Distinct()]);
-            var name = names.Length > 2 ? $"one of {names.Length} {product} resources" : $"{product} ({Phrases.FormatChoice(names)})";
+            var name =
+                names.Length > 2 ? $"one of {names.Length} {product} resources" : $"{product} ({Phrases.FormatChoice(names)})";
 
             // The candidates keep the findings about their own settings.
             var shared = first with
@@ -32,14 +33,7 @@ internal static class CandidateStores
                 UpdateAt = null,
                 Capacity = null,
             };
-            graph.AddComponent(
-                shared with
-                {
-                    Id = id,
-                    Name = name,
-                    CandidateIds = [.. candidates.Select(c => c.Id)],
-                }
-            );
+            graph.AddComponent(shared with { Id = id, Name = name, CandidateIds = [.. candidates.Select(c => c.Id)] });
         }
 
         return graph.FindComponent(id);

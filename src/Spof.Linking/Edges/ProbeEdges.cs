@@ -27,6 +27,11 @@ internal static class ProbeEdges
             return;
         }
 
+        if (container.Probes.FirstOrDefault(probe => probe.IsLiveness) is { } liveness)
+        {
+            graph.ReplaceComponent(graph.FindComponent(component.Id)! with { LivenessPath = liveness.Path });
+        }
+
         var routes = program.Entries.Where(RouteGroupSplitter.IsRequestHandler).ToArray();
         var unmatchedProbe = container.Probes.FirstOrDefault(probe => !FindProbedEndpoints(probe, program).Any());
         if (unmatchedProbe is not null && graph.GetDependencies(component.Id).Any(d => !d.CodeDependencyIds.IsEmpty))

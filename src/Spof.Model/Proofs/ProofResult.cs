@@ -3,6 +3,9 @@ namespace Spof.Model;
 /// <summary>Specifies the situation that a claim is about.</summary>
 public enum ProofPhase
 {
+    /// <summary>The dependency refuses connections for <see cref="ProofResult.ShortOutageSeconds"/>, which retries can bridge.</summary>
+    ShortOutage,
+
     /// <summary>The dependency refuses new connections and resets open ones.</summary>
     Refused,
 
@@ -59,7 +62,28 @@ public enum OutcomeKind
 /// <param name="Seconds">The time that it took.</param>
 public sealed record Outcome(OutcomeKind Kind, string Description, double Seconds)
 {
+    /// <summary>The HTTP status code; null if there was no response.</summary>
+    public int? Status { get; init; }
+
+    /// <summary>True if a startup or recovery failed because the process ended.</summary>
+    public bool HasExited { get; init; }
+
     public bool IsSuccess => Kind == OutcomeKind.Succeeded;
+
+    /// <summary>True if the program refused the request because of a rate limit, which says nothing about an outage.</summary>
+    public bool IsRateLimited => Status == 429 && !IsSuccess;
+}
+
+/// <summary>Specifies whether a request checks the health of a program.</summary>
+public enum ProbeKind
+{
+    None,
+
+    /// <summary>A health check endpoint of a program whose liveness probe is unknown, or uses another path.</summary>
+    Health,
+
+    /// <summary>The path of the liveness probe in the deployment.</summary>
+    Liveness,
 }
 
 /// <summary>Specifies how often a request calls a dependency while everything is available.</summary>
@@ -97,6 +121,9 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
 
     /// <summary>How often the request calls the dependency.</summary>
     public CallFrequency Calls { get; init; }
+
+    /// <summary>Whether the request is a probe.</summary>
+    public ProbeKind Probe { get; init; }
 
     /// <summary>The call that the claim is about, or else the declaration of the route; null if neither is known.</summary>
     public SourcePosition? At { get; init; }
@@ -141,6 +168,12 @@ public sealed record ProofResult(
     ImmutableArray<string> Warnings
 )
 {
+    /// <summary>The length of a short outage, in seconds.</summary>
+    public const int ShortOutageSeconds = 3;
+
+    /// <summary>The number of the tested routes that failed during a short outage in the previous run, by dependency.</summary>
+    public ImmutableDictionary<string, int> EarlierShortOutageFailures { get; init; } = [];
+
     /// <summary>The names of the programs that crashed, or did not listen, before any outage.</summary>
     public ImmutableArray<string> CrashedPrograms { get; init; } = [];
 
@@ -175,6 +208,7 @@ public static class ProofPhaseExtensions
     public static string Describe(this ProofPhase phase) =>
         phase switch
         {
+            ProofPhase.ShortOutage => $"{ProofResult.ShortOutageSeconds} s outage",
             ProofPhase.Refused => "refused",
             ProofPhase.Silent => "silent",
             ProofPhase.RefusedAtStartup => "refused at startup",

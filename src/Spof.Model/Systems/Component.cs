@@ -214,6 +214,10 @@ public sealed record Component
     [JsonIgnore]
     public ImmutableArray<string> UncheckedParts { get; init; } = [];
 
+    /// <summary>The path of the HTTP liveness probe of its program; null if there is none, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public string? LivenessPath { get; init; }
+
     /// <summary>Returns how its redundancy was established, if it is known.</summary>
     public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();
 

@@ -7,6 +7,9 @@ internal sealed record HttpRequestHead(string Method, string Target, ImmutableAr
 {
     private const int MaxLength = 64 * 1024;
 
+    /// <summary>Gets the target without its query.</summary>
+    public string Path => Target.Split('?')[0];
+
     /// <summary>Reads exactly the head, so that the body stays in the stream.</summary>
     /// <exception cref="IOException">The stream ends early, or does not start with an HTTP request.</exception>
     public static async Task<HttpRequestHead> ReadAsync(Stream stream)

@@ -8,17 +8,19 @@ internal sealed class Relay : IDisposable
 {
     private readonly Lock _lock = new();
     private readonly HashSet<Socket> _clients = [];
-    private readonly HashSet<int> _outgoingPorts = [];
+    private readonly Func<EndPoint> _getServer;
     private Socket _listener;
     private bool _isRefusing;
     private TaskCompletionSource _forwarding = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _sentBytes;
 
     /// <summary>Starts to forward connections.</summary>
+    /// <param name="endPoint">The endpoint to listen on.</param>
+    /// <param name="getServer">Returns the current address of the server.</param>
     /// <exception cref="SocketException">The endpoint is in use.</exception>
-    public Relay(IPEndPoint endPoint, DnsEndPoint server)
+    public Relay(IPEndPoint endPoint, Func<EndPoint> getServer)
     {
-        Server = server;
+        _getServer = getServer;
         _listener = Loopback.Bind(endPoint);
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!;
         _forwarding.SetResult();
@@ -26,8 +28,6 @@ internal sealed class Relay : IDisposable
     }
 
     public IPEndPoint EndPoint { get; }
-
-    public DnsEndPoint Server { get; }
 
     /// <summary>Gets the number of bytes that clients have sent.</summary>
     public long SentBytes => Interlocked.Read(ref _sentBytes);
@@ -40,15 +40,6 @@ internal sealed class Relay : IDisposable
             {
                 return _clients.Count > 0;
             }
-        }
-    }
-
-    /// <summary>Determines whether the relay has ever connected to the server from a local port.</summary>
-    public bool HasConnectedFrom(int port)
-    {
-        lock (_lock)
-        {
-            return _outgoingPorts.Contains(port);
         }
     }
 
@@ -122,12 +113,7 @@ internal sealed class Relay : IDisposable
         {
             await WaitUntilForwardingAsync();
             using var server = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-            await server.ConnectAsync(Server);
-            lock (_lock)
-            {
-                _outgoingPorts.Add(((IPEndPoint)server.LocalEndPoint!).Port);
-            }
-
+            await server.ConnectAsync(_getServer());
             var upload = CopyAsync(client, server, count => Interlocked.Add(ref _sentBytes, count));
             var download = CopyAsync(server, client, _ => { });
 

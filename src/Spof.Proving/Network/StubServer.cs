@@ -14,7 +14,10 @@ namespace Spof.Proving.Network;
 /// <param name="Status">The HTTP status code.</param>
 /// <param name="ContentType">The media type of the body.</param>
 /// <param name="Body">The body.</param>
-internal sealed record StubResponse(string Request, int Status, string ContentType, string Body);
+internal sealed record StubResponse(string Request, int Status, string ContentType, string Body)
+{
+    public bool Matches(HttpRequestHead head) => FileSystemName.MatchesSimpleExpression(Request, $"{head.Method} {head.Path}");
+}
 
 /// <summary>Stands in for a third party. It serves HTTP and HTTPS on the same port, and answers other requests with 404.</summary>
 internal sealed class StubServer : IDisposable
@@ -23,13 +26,13 @@ internal sealed class StubServer : IDisposable
     private static readonly StubResponse NotFound = new("*", 404, "text/plain", "");
 
     private readonly Socket _listener = Loopback.Bind(Loopback.AnyPort);
-    private readonly ImmutableArray<StubResponse> _responses;
+    private readonly Func<HttpRequestHead, StubResponse?> _findResponse;
     private readonly X509Certificate2 _certificate;
 
     /// <summary>Starts the server.</summary>
-    public StubServer(ImmutableArray<StubResponse> responses, X509Certificate2 certificate)
+    public StubServer(Func<HttpRequestHead, StubResponse?> findResponse, X509Certificate2 certificate)
     {
-        (_responses, _certificate) = (responses, certificate);
+        (_findResponse, _certificate) = (findResponse, certificate);
         EndPoint = (IPEndPoint)_listener.LocalEndPoint!;
         _ = Loopback.ServeAsync(_listener, ServeAsync);
     }
@@ -81,10 +84,7 @@ internal sealed class StubServer : IDisposable
 
     private async Task RespondAsync(Stream stream)
     {
-        var head = await HttpRequestHead.ReadAsync(stream);
-        var request = $"{head.Method} {head.Target.Split('?')[0]}";
-        var response = _responses.FirstOrDefault(item => FileSystemName.MatchesSimpleExpression(item.Request, request))
-            ?? NotFound;
+        var response = _findResponse(await HttpRequestHead.ReadAsync(stream)) ?? NotFound;
         HasUnmatchedRequests |= ReferenceEquals(response, NotFound);
         var body = Encoding.UTF8.GetBytes(response.Body);
         var responseHead =

@@ -44,10 +44,16 @@ internal static partial class AddressRewriter
     }
 
     /// <summary>Returns a URL for a program or stub, which serve plain HTTP. It keeps the path and query of a value.</summary>
-    public static string RewriteAsHttp(string? value, IPEndPoint relay) =>
+    public static string RewriteAsHttp(string? value, IPEndPoint relay) => ReplaceOrigin(value, $"http://{relay}");
+
+    /// <summary>Returns a URL for the test issuer. It uses HTTPS on Linux, where the programs trust its certificate.</summary>
+    public static string RewriteAsAuthority(string? value, IPEndPoint relay) =>
+        ReplaceOrigin(value, $"{(OperatingSystem.IsLinux() ? "https" : "http")}://localhost:{relay.Port}");
+
+    private static string ReplaceOrigin(string? value, string origin) =>
         value is not null && Url.Match(value) is { Success: true } url
-            ? $"{value[..url.Index]}http://{relay}{value[(url.Index + url.Length)..]}"
-            : $"http://{relay}";
+            ? $"{value[..url.Index]}{origin}{value[(url.Index + url.Length)..]}"
+            : origin;
 
     private static string RewriteConnectionString(
         string value,

@@ -21,7 +21,47 @@ internal sealed class ConnectionPlanner(
     /// <summary>The configuration keys and the literal addresses that already lead to a relay.</summary>
     private readonly HashSet<string> _redirected = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>The keys that should hold the address of a dependency, but have no local one.</summary>
+    private readonly Dictionary<PlannedDependency, string> _missingKeys = [];
+
     private LocalConfiguration Configuration => program.Configuration;
+
+    /// <summary>Plans one relay for each name in a placeholder. It must be the first step; no other changes those settings.</summary>
+    /// <param name="findDependency">Returns the dependency for a name, or null if the name is not that of a placeholder.</param>
+    public void AddPlaceholders(Func<string, PlannedDependency?> findDependency)
+    {
+        var placeholders =
+            from setting in Configuration.Variables
+            from name in RelayPlaceholder.FindNames(setting.Value)
+            group setting.Key by name;
+        foreach (var keys in placeholders)
+        {
+            if (findDependency(keys.Key) is not { } dependency)
+            {
+                continue;
+            }
+
+            _redirected.UnionWith(keys.Select(ConfigurationKey.Normalize));
+            var server = dependency.NeedsServer
+                ? FindServer(dependency, "localhost", dependency.Technology.DefaultPort, "")
+                : null;
+            program.Connections.Add(new(dependency, server) { PlaceholderName = keys.Key });
+        }
+
+        foreach (var key in _redirected)
+        {
+            var value = Configuration.Find(key) ?? "";
+            value = RelayPlaceholder
+                .FindNames(value)
+                .Aggregate(value, (text, name) => RelayPlaceholder.Replace(text, name, new(IPAddress.Loopback, 1)));
+            foreach (
+                var endpoint in SettingFactory.Create(key, value, evidence: []).Endpoints.Where(endpoint => !IsHttp(endpoint))
+            )
+            {
+                RefuseIfRemote(endpoint.Host, $"its setting '{key}'");
+            }
+        }
+    }
 
     /// <summary>Plans the connection of a client in the code.</summary>
     /// <param name="client">The client.</param>
@@ -29,35 +69,70 @@ internal sealed class ConnectionPlanner(
     /// <param name="timeouts">The timeouts of its connection string in production, on which the claims are based.</param>
     public void AddClient(CodeDependency client, PlannedDependency dependency, ImmutableArray<string> timeouts)
     {
-        if (settings.Servers.TryGetValue(dependency.Name, out var configured) && configured is null)
-        {
-            dependency.UntestableReason = $"{ProofSettings.FileName} has no server for {dependency.Name}";
-            return;
-        }
-
         var key = FindKey(client.Address);
         var literal = client.Address.Endpoints.FirstOrDefault();
-        if (!_redirected.Add(key is null ? $"{literal?.Host}:{literal?.Port}" : ConfigurationKey.Normalize(key)))
+        var server = Server.FindByName(client.Technology) ?? Server.Tcp;
+        if (
+            IsTurnedOff(dependency)
+            || IsForOtherProvider(key, server)
+            || !_redirected.Add(key is null ? $"{literal?.Host}:{literal?.Port}" : ConfigurationKey.Normalize(key))
+        )
         {
             return;
         }
 
-        var server = Server.FindByName(client.Technology) ?? Server.Tcp;
         var connection = (key, literal) switch
         {
             (not null, _) when server.IsWeb || dependency.Program is not null => PlanUrlSetting(key, literal, dependency),
             (not null, _) => PlanServerSetting(key, literal, server, dependency, timeouts),
-            (_, not null) => PlanLiteral(literal, server, dependency),
+            (_, not null) when !dependency.IsIssuer => PlanLiteral(literal, server, dependency),
             _ => null,
         };
-        if (connection is not null)
+        AddIfPlanned(connection);
+    }
+
+    /// <summary>
+    /// Redirects the remaining settings that hold the local address of a server, such as the parts from which the code builds a
+    /// connection string. A setting that fits several servers stays as it is.
+    /// </summary>
+    public void AddRemainingAddresses(IEnumerable<PlannedDependency> dependencies)
+    {
+        var servers = dependencies.Where(dependency => dependency.NeedsServer && !IsTurnedOff(dependency)).ToList();
+        foreach (var (key, port, provider) in ListRemainingAddresses())
         {
-            program.Connections.Add(connection);
+            if (servers.FindAll(dependency => IsAddressOf(dependency, port, provider)) is [var only] && _redirected.Add(key))
+            {
+                AddIfPlanned(PlanServerSetting(key, literal: null, only.Technology, only, timeouts: []));
+            }
         }
-        else
+
+        // Without a port, only exclusion shows to which server a host name belongs.
+        if (
+            servers.FindAll(dependency => !program.Calls(dependency) && !dependency.Technology.IsWeb) is [var last]
+            && ListRemainingAddresses().FindAll(address => address is { Port: null, Provider: null }) is [var host]
+            && _redirected.Add(host.Key)
+        )
         {
-            dependency.UntestableReason ??= $"the address that {program.Name} uses for {dependency.Name} cannot be redirected";
+            AddIfPlanned(PlanServerSetting(host.Key, literal: null, last.Technology, last, timeouts: []));
         }
+    }
+
+    /// <summary>Gives a reason to each dependency that the program has a client for, but no relay.</summary>
+    public void MarkUntestableDependencies()
+    {
+        foreach (var dependency in program.DependenciesByClient.Values.Where(dependency => !program.Calls(dependency)))
+        {
+            var name = dependency.IsIssuer ? RelayPlaceholder.Issuer : dependency.Name;
+            dependency.UntestableReason ??= _missingKeys.GetValueOrDefault(dependency) switch
+            {
+                _ when IsTurnedOff(dependency) => $"{ProofSettings.FileName} has no server for {dependency.Name}",
+                { } key => $"'{key}' has no local address; set it under 'settings' in {ProofSettings.FileName}",
+                _ =>
+                    $"no setting of {program.Name} is known to hold its address; write {{{{{name}}}}} in one in {ProofSettings.FileName}",
+            };
+        }
+
+        program.MissingKeys.AddRange(_missingKeys.Values.Distinct());
     }
 
     /// <summary>Redirects the remaining URL settings that name another program, such as the clusters of a gateway.</summary>
@@ -85,6 +160,60 @@ internal sealed class ConnectionPlanner(
         }
     }
 
+    private void AddIfPlanned(PlannedConnection? connection)
+    {
+        if (connection is not null)
+        {
+            program.Connections.Add(connection);
+        }
+    }
+
+    private bool IsBlockedByProxy(ParsedEndpoint endpoint, PlannedDependency dependency) =>
+        endpoint.Scheme is "http" or "https" && !IsAllowed(endpoint.Host) && !settings.Servers.ContainsKey(dependency.Name);
+
+    private bool IsAllowed(string host) =>
+        Loopback.Contains(host) || allowedHosts.Contains(host, StringComparer.OrdinalIgnoreCase);
+
+    private bool IsTurnedOff(PlannedDependency dependency) =>
+        settings.Servers.TryGetValue(dependency.Name, out var configured) && configured is null;
+
+    /// <summary>Determines whether a setting that several database clients share has the connection string of another one.</summary>
+    private bool IsForOtherProvider(string? key, Server server) =>
+        server.IsRelational
+        && key is not null
+        && EndpointParser.Parse(Configuration.Find(key) ?? "").Provider is not ConnectionProvider.Unknown and var provider
+        && provider != server.ConnectionStringFormat
+        && program.Project.Dependencies.Any(other =>
+            FindKey(other.Address) == key && Server.FindByName(other.Technology)?.ConnectionStringFormat == provider
+        );
+
+    /// <summary>Returns the settings with a loopback address that lead to no relay. A bare host name has no provider.</summary>
+    private List<(string Key, int? Port, ConnectionProvider? Provider)> ListRemainingAddresses() =>
+        [
+            .. from setting in GetRemainingEndpoints().DistinctBy(setting => setting.Key)
+            where Loopback.Contains(setting.Endpoint.Host)
+            let parsed = EndpointParser.Parse(Configuration.Find(setting.Key)!)
+            let isHostName = parsed.Form == AddressForm.Word
+            select (
+                setting.Key,
+                isHostName ? FindPort(setting.Key) : setting.Endpoint.Port,
+                isHostName ? (ConnectionProvider?)null : parsed.Provider
+            ),
+        ];
+
+    private bool IsAddressOf(PlannedDependency dependency, int? port, ConnectionProvider? provider)
+    {
+        var technology = dependency.Technology;
+        var isSameProvider = provider is not ConnectionProvider.Unknown && provider == technology.ConnectionStringFormat;
+        port ??= isSameProvider ? technology.DefaultPort : null;
+        var knownPorts = program
+            .Connections.Where(connection => connection.Dependency == dependency)
+            .Select(connection => connection.Server?.Port)
+            .Append(settings.Servers.GetValueOrDefault(dependency.Name)?.Port);
+        var isFirstAddress = !program.Calls(dependency) && (isSameProvider || port == technology.DefaultPort);
+        return port is not null && (knownPorts.Contains(port) || isFirstAddress);
+    }
+
     private static bool IsHttp(EndpointAddress endpoint) => endpoint.Scheme?.StartsWith("http", StringComparison.Ordinal) == true;
 
     private IEnumerable<(string Key, EndpointAddress Endpoint)> GetRemainingEndpoints() =>
@@ -110,12 +239,12 @@ internal sealed class ConnectionPlanner(
     private PlannedConnection? PlanUrlSetting(string key, EndpointAddress? literal, PlannedDependency dependency)
     {
         var value = Configuration.Find(key) ?? literal?.ToString();
-        if (dependency.Program is not null || dependency.Stub is not null)
+        if (!dependency.NeedsServer)
         {
-            return new(dependency, Server: null)
-            {
-                CreateSettings = relay => [(key, AddressRewriter.RewriteAsHttp(value, relay))],
-            };
+            Func<string?, IPEndPoint, string> rewrite = dependency.IsIssuer
+                ? AddressRewriter.RewriteAsAuthority
+                : AddressRewriter.RewriteAsHttp;
+            return new(dependency, Server: null) { CreateSettings = relay => [(key, rewrite(value, relay))] };
         }
 
         return PlanServerSetting(key, literal, Server.Http, dependency, timeouts: []);
@@ -132,12 +261,9 @@ internal sealed class ConnectionPlanner(
         var format = server.ConnectionStringFormat;
         var value = Configuration.Find(key) ?? CreateDefaultValue(literal, server, dependency);
         var parsed = EndpointParser.Parse(value ?? "", format);
-        if (value is null || parsed.Endpoints is not [var endpoint, ..])
+        if (value is null || parsed.Endpoints is not [var endpoint, ..] || IsBlockedByProxy(endpoint, dependency))
         {
-            program.MissingKeys.Add(key);
-            errors.Add(
-                $"{program.Name} has no local address for {dependency.Name}. Set '{key}' under 'programs' in {ProofSettings.FileName}."
-            );
+            _missingKeys.TryAdd(dependency, key);
             return null;
         }
 
@@ -147,7 +273,7 @@ internal sealed class ConnectionPlanner(
         }
 
         var portKey = parsed.Form == AddressForm.Word ? FindPortKey(key) : null;
-        var port = portKey is null ? endpoint.Port : int.Parse(Configuration.Find(portKey)!, CultureInfo.InvariantCulture);
+        var port = portKey is null ? endpoint.Port : FindPort(key);
         port ??= GetDefaultPort(endpoint.Scheme, server);
         if (FindServer(dependency, endpoint.Host, port, $"its setting '{key}'") is not { } address)
         {
@@ -183,9 +309,8 @@ internal sealed class ConnectionPlanner(
             return null;
         }
 
-        var needsServer = dependency.Program is null && dependency.Stub is null;
-        var address = needsServer ? FindServer(dependency, literal.Host, port, "its code") : null;
-        if (needsServer && address is null)
+        var address = dependency.NeedsServer ? FindServer(dependency, literal.Host, port, "its code") : null;
+        if (dependency.NeedsServer && address is null)
         {
             return null;
         }
@@ -219,13 +344,28 @@ internal sealed class ConnectionPlanner(
         };
     }
 
-    /// <summary>Returns the key next to a host key that holds a port, such as <c>RabbitMq:Port</c>; null if there is none.</summary>
+    /// <summary>
+    /// Returns the key that holds the port for a host key, such as <c>RabbitMq:Port</c> or <c>DB_PORT</c>; null if there is none.
+    /// </summary>
     private string? FindPortKey(string hostKey)
     {
         var normalized = ConfigurationKey.Normalize(hostKey);
-        var portKey = normalized[..(normalized.LastIndexOf(':') + 1)] + "Port";
-        return ushort.TryParse(Configuration.Find(portKey), CultureInfo.InvariantCulture, out _) ? portKey : null;
+        var sectionLength = normalized.LastIndexOf(':') + 1;
+        var candidates = Enumerable
+            .Range(sectionLength, normalized.Length - sectionLength + 1)
+            .Reverse()
+            .Select(length => normalized[..length] + "Port");
+
+        // An environment variable must keep its case.
+        return candidates
+            .Where(key => ushort.TryParse(Configuration.Find(key), CultureInfo.InvariantCulture, out _))
+            .Where(key => key.Length > "Port".Length || normalized.Equals("Host", StringComparison.OrdinalIgnoreCase))
+            .Select(key => Configuration.Values.Keys.First(other => other.Equals(key, StringComparison.OrdinalIgnoreCase)))
+            .FirstOrDefault();
     }
+
+    private int? FindPort(string hostKey) =>
+        FindPortKey(hostKey) is { } key ? int.Parse(Configuration.Find(key)!, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Returns the server that <c>prove.yml</c> names, or else the given one. Returns null after an error.</summary>
     private DnsEndPoint? FindServer(PlannedDependency dependency, string host, int? port, string source)
@@ -251,7 +391,7 @@ internal sealed class ConnectionPlanner(
 
     private bool RefuseIfRemote(string host, string source)
     {
-        if (Loopback.Contains(host) || allowedHosts.Contains(host, StringComparer.OrdinalIgnoreCase))
+        if (IsAllowed(host))
         {
             return false;
         }
@@ -270,8 +410,9 @@ internal sealed class ConnectionPlanner(
             _ => server.DefaultPort,
         };
 
+    /// <summary>A Kafka client always follows the addresses of its brokers, and its native sockets are not observed.</summary>
     private static bool UsesDiscovery(string value, Server server) =>
-        server == Server.Redis
-            ? value.Contains("serviceName=", StringComparison.OrdinalIgnoreCase)
-            : server.HasMemberDiscovery && value.Contains("replicaSet=", StringComparison.OrdinalIgnoreCase);
+        server == Server.Kafka
+        || (server == Server.Redis && value.Contains("serviceName=", StringComparison.OrdinalIgnoreCase))
+        || (server.HasMemberDiscovery && value.Contains("replicaSet=", StringComparison.OrdinalIgnoreCase));
 }

@@ -20,40 +20,42 @@ internal sealed partial class LocalConfiguration
     /// <summary>Reads the configuration.</summary>
     /// <param name="root">The repository.</param>
     /// <param name="projectFile">The full path of the project file.</param>
-    /// <param name="environment">The environment name.</param>
+    /// <param name="environment">The environment name; null for that of the launch profile, or else Development.</param>
     /// <param name="overrides">The values from <c>prove.yml</c>, lowest precedence first.</param>
     /// <exception cref="ProofException">A file is not valid JSON or is outside the repository.</exception>
     public LocalConfiguration(
         ScanRoot root,
         string projectFile,
-        string environment,
+        string? environment,
         IEnumerable<KeyValuePair<string, string>> overrides
     )
     {
-        Environment = environment;
         var folder = Path.GetDirectoryName(projectFile)!;
+        var profiles = ReadLaunchProfiles(root, Path.Join(folder, "Properties", "launchSettings.json"));
+        var urls = profiles.SelectMany(profile => (profile["applicationUrl"] ?? "").Split(';'));
+        LaunchPorts = [.. urls.SelectMany(url => EndpointParser.Parse(url).Endpoints).Select(url => url.Port).OfType<int>()];
+        var launchVariables = profiles.FirstOrDefault()?.GetSection("environmentVariables");
+        Environment = environment
+            ?? launchVariables?["ASPNETCORE_ENVIRONMENT"]
+            ?? launchVariables?["DOTNET_ENVIRONMENT"]
+            ?? "Development";
+
         AddFile(ReadRepositoryFile(root, Path.Join(folder, "appsettings.json")));
-        AddFile(ReadRepositoryFile(root, Path.Join(folder, $"appsettings.{environment}.json")));
+        AddFile(ReadRepositoryFile(root, Path.Join(folder, $"appsettings.{Environment}.json")));
         var secretsId = UserSecretsId.Match(RegularFile.ReadText(projectFile));
-        if (secretsId.Success && environment.Equals("Development", StringComparison.OrdinalIgnoreCase))
+        if (secretsId.Success && IsDevelopment)
         {
             AddFile(ReadJson(PathHelper.GetSecretsPathFromSecretsId(secretsId.Groups[1].Value), "the user secrets"));
         }
 
-        var profiles = ReadRepositoryFile(root, Path.Join(folder, "Properties", "launchSettings.json"))
-            .GetSection("profiles")
-            .GetChildren()
-            .Where(profile => profile["commandName"] == "Project")
-            .ToList();
-        var urls = profiles.SelectMany(profile => (profile["applicationUrl"] ?? "").Split(';'));
-        LaunchPorts = [.. urls.SelectMany(url => EndpointParser.Parse(url).Endpoints).Select(url => url.Port).OfType<int>()];
-        var launchVariables = profiles.Take(1).SelectMany(profile => profile.GetSection("environmentVariables").GetChildren());
-        _variables.AddRange(launchVariables.Select(variable => (variable.Key, variable.Value ?? "")));
+        _variables.AddRange((launchVariables?.GetChildren() ?? []).Select(variable => (variable.Key, variable.Value ?? "")));
         _variables.AddRange(overrides.Select(setting => (setting.Key, setting.Value)));
         _variables.ForEach(variable => _values[ConfigurationKey.Normalize(variable.Key)] = variable.Value);
     }
 
     public string Environment { get; }
+
+    public bool IsDevelopment => Environment.Equals("Development", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Gets the ports on which <c>dotnet run</c> starts the program. Other programs and .http files refer to them.</summary>
     public ImmutableArray<int> LaunchPorts { get; }
@@ -69,6 +71,54 @@ internal sealed partial class LocalConfiguration
 
     /// <summary>Returns the value of a key or environment variable; null if it is missing or empty.</summary>
     public string? Find(string key) => _values.GetValueOrDefault(ConfigurationKey.Normalize(key)) is [_, ..] value ? value : null;
+
+    /// <summary>Masks the configured values in a text of the program, and anything else that looks like a secret.</summary>
+    public string Redact(string text)
+    {
+        const int MinLength = 6;
+
+        var values = _values.Where(setting => setting.Value.Length >= MinLength || Redaction.IsSecretKey(setting.Key));
+        var secrets = values.Select(setting => setting.Value).Concat(_values.Values.SelectMany(FindCredentials));
+        foreach (
+            var secret in secrets.Where(secret => !string.IsNullOrWhiteSpace(secret)).OrderByDescending(secret => secret.Length)
+        )
+        {
+            text = Regex.Replace(text, $@"(?<!\w){Regex.Escape(secret)}(?!\w)", Redaction.Mask);
+        }
+
+        return TextRedactor.Redact(text);
+    }
+
+    /// <summary>Returns the secret parts of a connection string or URL.</summary>
+    private static IEnumerable<string> FindCredentials(string value)
+    {
+        var options = value.Split(';', ',', '&', '?').Select(option => option.Split('=', 2, StringSplitOptions.TrimEntries));
+        var secrets = options
+            .Where(pair => pair is [var key, _] && Redaction.IsSecretKey(key))
+            .Select(pair => pair[1].Trim('"', '\''));
+        return Uri.TryCreate(value, UriKind.Absolute, out var url)
+            ? secrets.Concat(url.UserInfo.Split(':').Select(Uri.UnescapeDataString))
+            : secrets;
+    }
+
+    /// <summary>Returns the profiles that <c>dotnet run</c> can use, in the order of the file. It uses the first.</summary>
+    private static List<IConfigurationSection> ReadLaunchProfiles(ScanRoot root, string path)
+    {
+        var profiles = ReadRepositoryFile(root, path).GetSection("profiles");
+        if (!profiles.Exists())
+        {
+            return [];
+        }
+
+        // A configuration sorts its keys.
+        using var file = JsonDocument.Parse(
+            RegularFile.ReadText(path),
+            new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
+        );
+        var isObject = file.RootElement.TryGetProperty("profiles", out var ordered) && ordered.ValueKind == JsonValueKind.Object;
+        var sections = isObject ? ordered.EnumerateObject().Select(profile => profiles.GetSection(profile.Name)) : [];
+        return [.. sections.Where(profile => profile["commandName"] == "Project")];
+    }
 
     private static IConfiguration ReadRepositoryFile(ScanRoot root, string path) =>
         root.Contains(path)

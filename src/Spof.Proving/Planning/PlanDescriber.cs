@@ -22,12 +22,23 @@ internal static class PlanDescriber
                 rows.Add(("stub", $"{dependency.Name} ({Phrases.FormatCount(stub.Length, "response", "responses")})"));
             }
 
+            if (dependency is { IsIssuer: true, UntestableReason: null })
+            {
+                rows.Add(("sign in", $"at the test issuer, as dependency '{dependency.Name}'"));
+            }
+
             foreach (var server in plan.GetServers(dependency))
             {
                 var description = $"{dependency.Name} at {server.Host}:{server.Port}";
                 var isRunning = await Loopback.CanConnectAsync(server, cancellationToken);
                 rows.Add((isRunning ? "use" : "missing", description));
-                if (!isRunning)
+                if (!isRunning && dependency.Technology.IsWeb)
+                {
+                    // Developers rarely run every service that a program calls.
+                    dependency.UntestableReason ??=
+                        $"it does not run; start it, or add it to 'stubs' in {ProofSettings.FileName}";
+                }
+                else if (!isRunning)
                 {
                     errors.Add($"Start {description}, or set its address or 'none' under 'servers' in {ProofSettings.FileName}.");
                 }
@@ -38,6 +49,10 @@ internal static class PlanDescriber
             plan.Dependencies.Where(d => d.UntestableReason is not null).Select(d => ("skip", $"{d.Name}: {d.UntestableReason}"))
         );
         rows.AddRange(plan.Programs.SelectMany(DescribeClientsWithoutRelay).Distinct().Select(text => ("skip", text)));
+        var otherTargets = plan.System.AnalyzedTargets.Where(target =>
+            target.Programs.ExceptBy(plan.Target.Programs.Select(program => program.Id), program => program.Id).Any()
+        );
+        rows.AddRange(otherTargets.Select(target => ("skip", $"the programs of {target.Id}; select them with --target")));
         rows.AddRange(plan.AllowedHosts.Select(host => ("allow", host)));
         var writeCount = requests.Count(request => request.Definition.Method is not ("GET" or "HEAD"));
         rows.Add(

@@ -1,4 +1,5 @@
 using System.Net;
+using Spof.Libraries;
 using Spof.Proving.Network;
 
 namespace Spof.Proving.Planning;
@@ -20,8 +21,17 @@ internal sealed class PlannedDependency(string name, ImmutableArray<string> comp
     /// <summary>The responses of its stub; null if it is not replaced by a stub.</summary>
     public ImmutableArray<StubResponse>? Stub { get; init; }
 
+    /// <summary>The kind of server that its clients expect.</summary>
+    public Server Technology { get; init; } = Server.Tcp;
+
+    /// <summary>True if the test issuer replaces it.</summary>
+    public bool IsIssuer { get; init; }
+
+    /// <summary>True if a server of the user answers, and not a program, a stub or the test issuer.</summary>
+    public bool NeedsServer => Program is null && Stub is null && !IsIssuer;
+
     /// <summary>True if it is a message broker, whose consumers keep a connection open.</summary>
-    public bool IsBroker { get; init; }
+    public bool IsBroker => Technology.Kind == ServerKind.Broker;
 
     /// <summary>The reason why relays cannot make it unavailable; null if they can.</summary>
     public string? UntestableReason { get; set; }
@@ -29,7 +39,7 @@ internal sealed class PlannedDependency(string name, ImmutableArray<string> comp
 
 /// <summary>One address through which a program calls a dependency. Each gets its own relay.</summary>
 /// <param name="Dependency">The called component.</param>
-/// <param name="Server">The address of the user's server; null if a program or a stub answers.</param>
+/// <param name="Server">The address of the user's server; null if it needs none.</param>
 internal sealed record PlannedConnection(PlannedDependency Dependency, DnsEndPoint? Server)
 {
     /// <summary>The port on which the relay must listen, because no setting changes it; 0 for any port.</summary>
@@ -41,25 +51,33 @@ internal sealed record PlannedConnection(PlannedDependency Dependency, DnsEndPoi
     /// <summary>The host name that the program's HTTP proxy leads to the relay; null if there is none.</summary>
     public string? ProxiedHost { get; init; }
 
+    /// <summary>The name of the <see cref="RelayPlaceholder"/> that stands for the relay; null if there is none.</summary>
+    public string? PlaceholderName { get; init; }
+
     /// <summary>Returns the configuration values that lead the program to a relay.</summary>
     public Func<IPEndPoint, IEnumerable<(string Key, string Value)>> CreateSettings { get; init; } = _ => [];
 }
 
 /// <summary>A program to build and start.</summary>
+/// <param name="name">Its name, which is unique in the plan.</param>
 /// <param name="component">The workload that runs it in production.</param>
 /// <param name="project">The project, with the dependencies of the projects that it references.</param>
 /// <param name="projectFile">The full path of the project file.</param>
 /// <param name="configuration">Its configuration on this machine.</param>
 internal sealed class PlannedProgram(
+    string name,
     Component component,
     CodeProject project,
     string projectFile,
     LocalConfiguration configuration
 )
 {
-    public string Name { get; } = component.Name;
+    public string Name { get; } = name;
 
     public string ComponentId { get; } = component.Id;
+
+    /// <inheritdoc cref="Component.LivenessPath"/>
+    public string? LivenessPath { get; } = component.LivenessPath;
 
     public CodeProject Project { get; } = project;
 
@@ -102,6 +120,9 @@ internal sealed record ProofPlan(
     ImmutableArray<string> Errors
 )
 {
+    /// <summary>The content of <c>prove.yml</c>.</summary>
+    public required ProofSettings Settings { get; init; }
+
     /// <summary>Returns the addresses of the user's servers for a dependency.</summary>
     public IEnumerable<DnsEndPoint> GetServers(PlannedDependency dependency) =>
         Programs

@@ -14,6 +14,7 @@ internal sealed class ProofPlanner
     private readonly ServiceMap _services;
     private readonly Dictionary<string, Component> _components;
     private readonly List<PlannedProgram> _programs = [];
+    private readonly HashSet<string> _programNames = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, PlannedDependency> _dependencies = new(StringComparer.Ordinal);
 
     private ProofPlanner(SystemModel system, DeploymentTarget target, ProofSettings settings)
@@ -39,7 +40,7 @@ internal sealed class ProofPlanner
     {
         if (system.AnalyzedTargets.MaxBy(target => target.Programs.Length) is not { Programs.IsEmpty: false } target)
         {
-            throw new ProofException("The analyzed deployment runs no C# program. Run 'spof doctor' for the reason.");
+            throw new ProofException("The folder has no C# program. Run 'spof doctor' for the reason.");
         }
 
         return new ProofPlanner(system, target, settings).CreatePlan(root, allowedHosts);
@@ -47,46 +48,102 @@ internal sealed class ProofPlanner
 
     private ProofPlan CreatePlan(ScanRoot root, ImmutableArray<string> allowedHosts)
     {
-        foreach (var component in _target.Components.Where(c => c.PartOf is null && !_settings.Excluded.Contains(c.Name)))
-        {
-            if (_target.Programs.FirstOrDefault(project => component.Projects.Contains(project.Id)) is { } project)
-            {
-                var file = Path.GetFullPath(project.Path, root.Folder);
-                var overrides = _settings.Settings.Concat(_settings.Programs.GetValueOrDefault(component.Name) ?? []);
-                _programs.Add(new(component, project, file, new(root, file, _settings.Environment, overrides)));
-            }
-        }
-
+        AddPrograms(root);
         var errors = new List<string>();
         foreach (var program in _programs)
         {
-            var connections = new ConnectionPlanner(program, _settings, allowedHosts, errors);
-            foreach (var client in program.Project.Dependencies.DistinctBy(client => client.Id))
-            {
-                var calls = FindCalls(program, client);
-                if (FindDependency(program, client, calls) is { } dependency)
-                {
-                    program.DependenciesByClient[client.Id] = dependency;
-                    var setting = calls.Find(call => call.CodeDependencyIds.Length == 1)?.AddressSetting;
-                    connections.AddClient(client, dependency, setting?.TimeoutOptions ?? []);
-                }
-            }
-
-            connections.AddOtherProgramAddresses(_programs, other => GetDependency([other.ComponentId], client: null));
-            connections.RefuseRemoteAddresses();
+            AddConnections(program, new(program, _settings, allowedHosts, errors));
         }
 
-        ValidateNames();
-        var dependencies = _dependencies.Values.OrderBy(dependency => dependency.Name, StringComparer.Ordinal);
-        return new(_system, _target, [.. _programs], [.. dependencies], allowedHosts, [.. errors.Distinct()]);
+        var used = _dependencies.Values.Where(dependency =>
+            _programs.Exists(program => program.Calls(dependency) || program.DependenciesByClient.ContainsValue(dependency))
+        );
+        ImmutableArray<PlannedDependency> dependencies = [.. used.OrderBy(dependency => dependency.Name, StringComparer.Ordinal)];
+        ValidateNames(dependencies);
+        return new(_system, _target, [.. _programs], dependencies, allowedHosts, [.. errors.Distinct()]) { Settings = _settings };
     }
 
-    private void ValidateNames()
+    /// <summary>Adds each project once, even if several workloads run it. The workload with the most calls represents it.</summary>
+    private void AddPrograms(ScanRoot root)
+    {
+        var callsByOwner = _target.Dependencies.ToLookup(call => _services.GetOwnerId(call.From));
+        var workloads = _target
+            .Components.Where(c => c.PartOf is null)
+            .OrderByDescending(c => callsByOwner[c.Id].Count())
+            .ToList();
+        foreach (var project in _target.Programs.DistinctBy(project => project.Id))
+        {
+            if (workloads.Find(workload => workload.Projects.Contains(project.Id)) is not { } component)
+            {
+                continue;
+            }
+
+            var name = new[] { component.Name, project.AssemblyName, project.Path }.First(name => !_programNames.Contains(name));
+            _programNames.Add(name);
+            if (!_settings.Excluded.Contains(name))
+            {
+                var file = Path.GetFullPath(project.Path, root.Folder);
+                var overrides = _settings.Settings.Concat(_settings.Programs.GetValueOrDefault(name) ?? []);
+                _programs.Add(new(name, component, project, file, new(root, file, _settings.Environment, overrides)));
+            }
+        }
+    }
+
+    private void AddConnections(PlannedProgram program, ConnectionPlanner connections)
+    {
+        var clients = (
+            from client in program.Project.Dependencies.DistinctBy(client => client.Id)
+            let calls = FindCalls(program, client)
+            let dependency = FindDependency(program, client, calls)
+            where dependency is not null
+            orderby Server.FindByName(client.Technology) != dependency.Technology
+            let setting = calls.Find(call => call.CodeDependencyIds.Length == 1)?.AddressSetting
+            select (Client: client, Dependency: dependency, Timeouts: setting?.TimeoutOptions ?? [])
+        ).ToList();
+        connections.AddPlaceholders(FindNamedDependency);
+        foreach (var (client, dependency, timeouts) in clients)
+        {
+            program.DependenciesByClient[client.Id] = dependency;
+            connections.AddClient(client, dependency, timeouts);
+        }
+
+        connections.AddOtherProgramAddresses(_programs, other => GetDependency([other.ComponentId], client: null));
+        var configured = _settings.Servers.Keys.Select(FindNamedDependency).OfType<PlannedDependency>();
+        connections.AddRemainingAddresses(program.DependenciesByClient.Values.Union(configured));
+        connections.RefuseRemoteAddresses();
+        connections.MarkUntestableDependencies();
+    }
+
+    /// <summary>Returns the dependency for a name in <c>prove.yml</c>, which may be a server that the scan did not find.</summary>
+    private PlannedDependency? FindNamedDependency(string name)
+    {
+        if (name == RelayPlaceholder.Issuer && _settings.SignIn is not null)
+        {
+            return _dependencies.Values.FirstOrDefault(dependency => dependency.IsIssuer)
+                ?? GetUnlinkedDependency(name, Server.OpenId, isExternal: false);
+        }
+
+        if (_dependencies.TryGetValue(name, out var known))
+        {
+            return known;
+        }
+
+        if (_target.Components.FirstOrDefault(c => c.CanFail && c.PartOf is null && c.Name == name) is { } component)
+        {
+            return GetDependency([component.Id], client: null);
+        }
+
+        var isConfigured = _settings.Servers.ContainsKey(name) || _settings.Stubs.ContainsKey(name);
+        return isConfigured ? GetUnlinkedDependency(name, Server.Tcp, isExternal: false) : null;
+    }
+
+    private void ValidateNames(IEnumerable<PlannedDependency> dependencies)
     {
         var names = _target
             .Components.Where(c => c.CanFail && c.PartOf is null)
             .Select(c => c.Name)
-            .Union(_dependencies.Keys)
+            .Union(_programNames)
+            .Union(dependencies.Select(dependency => dependency.Name))
             .ToList();
         foreach (var (name, at) in _settings.UsedNames.Where(used => !names.Contains(used.Name)))
         {
@@ -112,32 +169,37 @@ internal sealed class ProofPlanner
     }
 
     /// <summary>
-    /// Returns the dependency of a client whose server in production is unknown, if a route uses it and it has a local address.
-    /// It is named after its configuration key or its host.
+    /// Returns the dependency of a client whose server in production is unknown, if the program uses it. It is named after its
+    /// configuration key, its host or its product.
     /// </summary>
     private PlannedDependency? FindUnlinkedDependency(PlannedProgram program, CodeDependency client)
     {
-        var isUsed = program.Project.Entries.Any(entry => entry.Needs.Any(need => need.Dependency == client.Id));
+        var server = Server.FindByName(client.Technology) ?? Server.Tcp;
+        var isUsed =
+            server == Server.OpenId
+            || program.Project.Entries.Any(entry => entry.Needs.Any(need => need.Dependency == client.Id));
         var key = client.Address.Key;
         var value = key is null ? client.Address.Endpoints.FirstOrDefault()?.ToString() : program.Configuration.Find(key);
-        if (!isUsed || EndpointParser.Parse(value ?? "").Endpoints is not [var endpoint, ..])
+        var endpoint = EndpointParser.Parse(value ?? "").Endpoints is [var first, ..] ? first : null;
+        if (!isUsed || (key ?? endpoint?.Host ?? server.Product) is not { } name)
         {
             return null;
         }
 
-        if (_programs.Find(other => other != program && other.HasAddress(endpoint.Host, endpoint.Port)) is { } called)
+        if (
+            endpoint is not null
+            && _programs.Find(other => other != program && other.HasAddress(endpoint.Host, endpoint.Port)) is { } called
+        )
         {
             return GetDependency([called.ComponentId], client);
         }
 
-        var name = key ?? endpoint.Host;
-        var server = Server.FindByName(client.Technology);
-        var dependency = new PlannedDependency(name, componentIds: [])
-        {
-            Stub = FindStub(name, isExternal: !Loopback.Contains(endpoint.Host), server),
-            IsBroker = server?.Kind == ServerKind.Broker,
-        };
-        _dependencies.TryAdd(name, dependency);
+        return GetUnlinkedDependency(name, server, isExternal: endpoint is not null && !Loopback.Contains(endpoint.Host));
+    }
+
+    private PlannedDependency GetUnlinkedDependency(string name, Server server, bool isExternal)
+    {
+        _dependencies.TryAdd(name, CreateDependency(name, ids: [], server, isExternal));
         return _dependencies[name];
     }
 
@@ -161,25 +223,39 @@ internal sealed class ProofPlanner
             return existing;
         }
 
-        var server = Server.FindByName(client?.Technology ?? "");
-        var program = _programs.Find(candidate => candidate.ComponentId == main.Id);
-        return _dependencies[main.Name] = new(main.Name, ids)
+        var deployed = Server.FindByProduct(main.Technology ?? "");
+        var expected = Server.FindByName(client?.Technology ?? "");
+
+        // A program with several database providers has a client for each of them.
+        var server = (deployed?.IsRelational == true ? deployed : expected ?? deployed) ?? Server.Tcp;
+        var program = _programs.Find(candidate =>
+            candidate.ComponentId == main.Id || main.Projects.Contains(candidate.Project.Id)
+        );
+        return _dependencies[main.Name] = program is null
+            ? CreateDependency(main.Name, ids, server, main.IsExternal)
+            : new(main.Name, ids) { Program = program, Technology = server };
+    }
+
+    private PlannedDependency CreateDependency(string name, ImmutableArray<string> ids, Server server, bool isExternal)
+    {
+        var isIssuer = server == Server.OpenId && _settings.SignIn is not null && !_settings.Servers.ContainsKey(name);
+        return new(name, ids)
         {
-            Program = program,
-            Stub = program is null ? FindStub(main.Name, main.IsExternal, server) : null,
-            IsBroker = server?.Kind == ServerKind.Broker,
+            Technology = server,
+            IsIssuer = isIssuer,
+            Stub = isIssuer ? null : FindStub(name, isExternal, server),
         };
     }
 
     /// <summary>Returns the user's responses. A third party without them gets an empty stub, so that it is never called.</summary>
-    private ImmutableArray<StubResponse>? FindStub(string name, bool isExternal, Server? server)
+    private ImmutableArray<StubResponse>? FindStub(string name, bool isExternal, Server server)
     {
         if (_settings.Stubs.TryGetValue(name, out var responses))
         {
             return responses;
         }
 
-        var isThirdParty = isExternal && server?.IsWeb == true && !_settings.Servers.ContainsKey(name);
+        var isThirdParty = isExternal && server.IsWeb && !_settings.Servers.ContainsKey(name);
         return isThirdParty ? [] : null;
     }
 }

@@ -9,8 +9,8 @@ internal sealed record ProofSettings
     public const string Folder = ".spof";
     public const string FileName = Folder + "/prove.yml";
 
-    /// <summary>The environment in which the programs run.</summary>
-    public string Environment { get; init; } = "Development";
+    /// <summary>The environment in which the programs run; null for that of their launch profiles.</summary>
+    public string? Environment { get; init; }
 
     /// <summary>The local address of each server, by component name. Null if the programs run without that server.</summary>
     public ImmutableDictionary<string, DnsEndPoint?> Servers { get; init; } = [];
@@ -23,6 +23,15 @@ internal sealed record ProofSettings
 
     /// <summary>The configuration values for single programs, by service name.</summary>
     public ImmutableDictionary<string, ImmutableDictionary<string, string>> Programs { get; init; } = [];
+
+    /// <summary>The user for whom the test issuer creates tokens; null if the programs use their own identity provider.</summary>
+    public TestUser? SignIn { get; init; }
+
+    /// <summary>The headers of all requests but the <c>@setup</c> ones. The values may contain placeholders.</summary>
+    public ImmutableDictionary<string, string> Headers { get; init; } = [];
+
+    /// <summary>The values of route and query parameters in default requests, by name.</summary>
+    public ImmutableDictionary<string, string> Parameters { get; init; } = [];
 
     /// <summary>The services that are not started.</summary>
     public ImmutableArray<string> Excluded { get; init; } = [];

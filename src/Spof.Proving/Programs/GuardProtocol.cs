@@ -11,4 +11,13 @@ internal static class GuardProtocol
 
     /// <summary>The start of the line on standard error that names the address for which the program was stopped.</summary>
     public const string StoppedPrefix = "spof stopped the program before it connected to ";
+
+    /// <summary>The start of the line on standard error that names a port on which the program accepts connections.</summary>
+    public const string ListeningPrefix = "spof found a listener on port ";
+
+    /// <summary>The start of the line on standard error that names an endpoint to which the program connects.</summary>
+    public const string ConnectingPrefix = "spof found a connection to ";
+
+    /// <summary>The line on standard error that follows the start of the web server.</summary>
+    public const string ServerReady = "spof found the web server ready";
 }

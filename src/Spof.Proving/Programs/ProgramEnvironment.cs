@@ -57,20 +57,19 @@ internal sealed class ProgramEnvironment : IDisposable
     /// <param name="program">The program.</param>
     /// <param name="endPoint">The endpoint on which it listens.</param>
     /// <param name="proxy">Its HTTP proxy.</param>
-    /// <param name="redirects">The settings that lead it to its relays.</param>
+    /// <param name="ownSettings">Its own variables, and then the settings that lead it to its relays.</param>
     public Dictionary<string, string> CreateVariables(
         PlannedProgram program,
         IPEndPoint endPoint,
         IPEndPoint proxy,
-        IEnumerable<(string Key, string Value)> redirects
+        IEnumerable<(string Key, string Value)> ownSettings
     )
     {
         var inherited = InheritedVariables.Select(name => (Key: name, Value: Environment.GetEnvironmentVariable(name)!));
         (string Key, string Value)[] settings =
         [
             .. inherited.Where(variable => variable.Value is not null),
-            .. program.Configuration.Variables,
-            .. redirects,
+            .. ownSettings,
             .. CreateListenerSettings(program.Configuration, endPoint),
             ("ASPNETCORE_ENVIRONMENT", program.Configuration.Environment),
             ("DOTNET_ENVIRONMENT", program.Configuration.Environment),
@@ -82,12 +81,19 @@ internal sealed class ProgramEnvironment : IDisposable
             (GuardProtocol.ParentVariable, $"{Environment.ProcessId}"),
             (GuardProtocol.AllowedAddressesVariable, _allowedAddresses),
         ];
+        return ToVariables(settings);
+    }
 
-        // Of two spellings of one key, only the later one may remain.
-        return settings
-            .Reverse()
-            .DistinctBy(setting => ConfigurationKey.Normalize(setting.Key), StringComparer.OrdinalIgnoreCase)
-            .ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
+    /// <summary>Returns variables with the same settings, for an environment that has no code or file of its own.</summary>
+    public static Dictionary<string, string> LeaveDevelopment(
+        Dictionary<string, string> variables,
+        LocalConfiguration configuration
+    )
+    {
+        const string Name = "SpofProve";
+
+        var settings = configuration.Values.Concat(variables).Select(setting => (setting.Key, setting.Value));
+        return ToVariables([.. settings, ("ASPNETCORE_ENVIRONMENT", Name), ("DOTNET_ENVIRONMENT", Name)]);
     }
 
     /// <summary>
@@ -112,6 +118,13 @@ internal sealed class ProgramEnvironment : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
+
+    /// <summary>Of two spellings of one key, only the later one remains.</summary>
+    private static Dictionary<string, string> ToVariables(IEnumerable<(string Key, string Value)> settings) =>
+        settings
+            .Reverse()
+            .DistinctBy(setting => ConfigurationKey.Normalize(setting.Key), StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(setting => setting.Key.Replace(":", "__", StringComparison.Ordinal), setting => setting.Value);
 
     private static JsonNode? ReadJson(string path)
     {

@@ -3,14 +3,13 @@ using System.Net;
 using Spof.Files;
 using Spof.Proving.Network;
 using Spof.Proving.Planning;
-using Spof.Shared;
 
 namespace Spof.Proving.Programs;
 
 /// <summary>The process of a program. It can be restarted on the same port.</summary>
 /// <param name="plan">The program.</param>
 /// <param name="command">The executable and its arguments.</param>
-/// <param name="endPoint">The endpoint on which the program listens if it is a web server.</param>
+/// <param name="endPoint">The endpoint that its configuration assigns to a web server.</param>
 /// <param name="variables">All its environment variables.</param>
 internal sealed class RunningProgram(
     PlannedProgram plan,
@@ -19,18 +18,23 @@ internal sealed class RunningProgram(
     Dictionary<string, string> variables
 ) : IDisposable
 {
-    private const string UnhandledExceptionPrefix = "Unhandled exception. ";
-
     /// <summary>The time after which a program without a listener counts as started.</summary>
     private static readonly TimeSpan WorkerStartupTime = TimeSpan.FromSeconds(5);
 
     private Process? _process;
     private ExitCleanup? _cleanup;
-    private volatile string? _exitReason;
+    private ProgramOutput _output = new(plan.Configuration);
 
     public PlannedProgram Plan => plan;
 
-    public IPEndPoint EndPoint => endPoint;
+    /// <summary>Gets the endpoint on which it listens. That is the assigned one, unless its code sets another.</summary>
+    public IPEndPoint EndPoint { get; private set; } = endPoint;
+
+    /// <inheritdoc cref="ProgramOutput.Destinations"/>
+    public ImmutableHashSet<IPEndPoint> Destinations => _output.Destinations;
+
+    /// <summary>True if the tool has ended the process, or has not started one.</summary>
+    public bool IsStopped => _process is null;
 
     public bool HasExited => _process?.HasExited ?? true;
 
@@ -38,7 +42,31 @@ internal sealed class RunningProgram(
     public bool HasCrashed => HasExited && (Plan.IsWebServer || _process?.ExitCode != 0);
 
     /// <summary>Starts a new process, and waits until it listens, exits or exceeds a time limit.</summary>
-    public async Task<Outcome> RestartAsync(TimeSpan limit, CancellationToken cancellationToken)
+    public Task<Outcome> RestartAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        StartAsync(variables, limit, cancellationToken);
+
+    /// <summary>Like <see cref="RestartAsync"/>, but skips the code that runs only in Development. The settings stay the same.</summary>
+    public Task<Outcome> RestartOutsideDevelopmentAsync(TimeSpan limit, CancellationToken cancellationToken) =>
+        StartAsync(ProgramEnvironment.LeaveDevelopment(variables, plan.Configuration), limit, cancellationToken);
+
+    /// <summary>Describes the end of a process that has exited.</summary>
+    public string DescribeExit() => _process is null ? "was stopped" : _output.DescribeExit(_process.ExitCode);
+
+    /// <summary>Returns the outcome of a step in which the process has exited.</summary>
+    public Outcome CreateExitOutcome(double seconds) => new(OutcomeKind.Failed, DescribeExit(), seconds) { HasExited = true };
+
+    public void Dispose()
+    {
+        _cleanup?.Dispose();
+        _process?.Dispose();
+        (_process, _cleanup) = (null, null);
+    }
+
+    private async Task<Outcome> StartAsync(
+        Dictionary<string, string> environment,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
     {
         Dispose();
         var start = new ProcessStartInfo(command[0], command[1..])
@@ -49,27 +77,18 @@ internal sealed class RunningProgram(
             RedirectStandardError = true,
         };
         start.Environment.Clear();
-        foreach (var (name, value) in variables)
+        foreach (var (name, value) in environment)
         {
             start.Environment[name] = value;
         }
 
-        _exitReason = null;
+        var output = _output = new(plan.Configuration);
         (_process, _cleanup) = ChildProcess.Start(start);
-        _process.ErrorDataReceived += (_, line) => RecordExitReason(line.Data ?? "");
+        _process.ErrorDataReceived += (_, line) => output.Read(line.Data ?? "", isError: true);
+        _process.OutputDataReceived += (_, line) => output.Read(line.Data ?? "", isError: false);
         _process.BeginErrorReadLine();
         _process.BeginOutputReadLine();
         return await WaitUntilStartedAsync(limit, cancellationToken);
-    }
-
-    /// <summary>Describes the end of a process that has exited. Of its output, only the type of an exception is shown.</summary>
-    public string DescribeExit() => _exitReason ?? $"exited with code {_process!.ExitCode}";
-
-    public void Dispose()
-    {
-        _cleanup?.Dispose();
-        _process?.Dispose();
-        (_process, _cleanup) = (null, null);
     }
 
     private async Task<Outcome> WaitUntilStartedAsync(TimeSpan limit, CancellationToken cancellationToken)
@@ -82,30 +101,32 @@ internal sealed class RunningProgram(
             {
                 // The last lines of standard error may not have been read yet.
                 await Task.WhenAny(_process!.WaitForExitAsync(cancellationToken), Task.Delay(1000, cancellationToken));
-                return new(OutcomeKind.Failed, DescribeExit(), watch.Elapsed.TotalSeconds);
+                return CreateExitOutcome(watch.Elapsed.TotalSeconds);
             }
 
-            if (
-                plan.IsWebServer ? await Loopback.CanConnectAsync(endPoint, cancellationToken) : watch.Elapsed > WorkerStartupTime
-            )
+            if (plan.IsWebServer ? await IsListeningAsync(cancellationToken) : watch.Elapsed > WorkerStartupTime)
             {
                 return new(OutcomeKind.Succeeded, "started", watch.Elapsed.TotalSeconds);
             }
         }
 
-        return new(OutcomeKind.NoResponse, $"not listening after {limit.TotalSeconds:0} s", limit.TotalSeconds);
+        return new(OutcomeKind.NoResponse, $"did not listen within {limit.TotalSeconds:0} s", limit.TotalSeconds);
     }
 
-    private void RecordExitReason(string line)
+    private async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
-        if (line.StartsWith(GuardProtocol.StoppedPrefix, StringComparison.Ordinal))
+        // The port is read first, so that a server that starts meanwhile keeps its assigned endpoint.
+        var ownPort = _output.Port;
+        if (await Loopback.CanConnectAsync(EndPoint, cancellationToken))
         {
-            var address = TextRedactor.Redact(line[GuardProtocol.StoppedPrefix.Length..]);
-            _exitReason = $"was stopped before it connected to {address}, which is not loopback";
+            return true;
         }
-        else if (line.StartsWith(UnhandledExceptionPrefix, StringComparison.Ordinal))
+
+        if (ownPort is not null)
         {
-            _exitReason = "crashed with " + line[UnhandledExceptionPrefix.Length..].Split(':', ' ')[0];
+            EndPoint = new(IPAddress.Loopback, ownPort.Value);
         }
+
+        return false;
     }
 }

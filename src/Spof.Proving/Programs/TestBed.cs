@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Spof.Proving.Network;
 using Spof.Proving.Planning;
@@ -15,17 +14,19 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     private readonly List<RunningProgram> _programs = [];
     private readonly ConcurrentDictionary<string, bool> _blockedCalls = new();
     private Dictionary<PlannedDependency, StubServer> _stubs = [];
-    private HashSet<int> _earlierClientPorts = [];
 
     /// <summary>The last byte of the loopback address for the next relay that needs its own.</summary>
     private byte _nextAddress = 2;
 
     public IReadOnlyList<RunningProgram> Programs => _programs;
 
+    /// <summary>Gets the test issuer; null if no program uses it.</summary>
+    public TestIssuer? Issuer { get; private set; }
+
     /// <summary>Gets a sentence for each host that a proxy refused, and for each stub that lacked a response.</summary>
     public IEnumerable<string> Warnings =>
         _stubs
-            .Where(stub => stub.Value.HasUnmatchedRequests)
+            .Where(stub => stub.Value.HasUnmatchedRequests && !stub.Key.IsIssuer)
             .Select(stub =>
                 $"The stub for {stub.Key.Name} answered 404, because {ProofSettings.FileName} has no matching response."
             )
@@ -39,7 +40,6 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     /// <exception cref="ProofException">A relay cannot listen on the port that it needs.</exception>
     public async Task OpenAsync(string dotnet, Dictionary<PlannedProgram, string> assemblies, CancellationToken cancellationToken)
     {
-        _earlierClientPorts = [.. GetOpenConnections().Select(connection => connection.LocalEndPoint.Port)];
         var proxiedHosts = plan.Programs.SelectMany(program => program.Connections).Select(connection => connection.ProxiedHost);
         var certificate = Own(StubServer.CreateCertificate(proxiedHosts.OfType<string>().Distinct()));
         var environment = Own(
@@ -49,18 +49,15 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
         // The ports of the programs stay reserved until all relays have theirs.
         var reservations = plan.Programs.ToDictionary(program => program, _ => Own(Loopback.Bind(Loopback.AnyPort)));
         _stubs = plan
-            .Dependencies.Where(dependency => dependency.Stub is not null)
-            .ToDictionary(dependency => dependency, dependency => Own(new StubServer(dependency.Stub!.Value, certificate)));
+            .Dependencies.Where(dependency => dependency.Stub is not null || dependency.IsIssuer)
+            .ToDictionary(
+                dependency => dependency,
+                dependency => Own(new StubServer(head => Respond(dependency, head), certificate))
+            );
         foreach (var program in plan.Programs)
         {
-            var relays = program.Connections.ConvertAll(connection =>
-                (
-                    Connection: connection,
-                    Relay: OpenRelay(program, connection, connection.Server ?? FindServer(connection.Dependency))
-                )
-            );
+            var redirects = OpenRelays(program);
             var proxy = Own(new ForwardProxy(url => RouteProxiedRequest(program, url)));
-            var redirects = relays.SelectMany(item => item.Connection.CreateSettings(item.Relay.EndPoint));
             var endPoint = (IPEndPoint)reservations[program].LocalEndPoint!;
             var variables = environment.CreateVariables(program, endPoint, proxy.EndPoint, redirects);
             var command = environment.CreateCommand(dotnet, assemblies[program]);
@@ -68,13 +65,10 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
         }
 
         reservations.Values.ToList().ForEach(socket => socket.Dispose());
-
-        DnsEndPoint FindServer(PlannedDependency dependency)
+        if (_relays.Find(item => item.Connection.Dependency.IsIssuer) is ({ }, { } connection, { } relay))
         {
-            var endPoint = dependency.Program is { } called
-                ? (IPEndPoint)reservations[called].LocalEndPoint!
-                : _stubs[dependency].EndPoint;
-            return new($"{endPoint.Address}", endPoint.Port);
+            var authority = connection.CreateSettings(relay.EndPoint).Select(setting => setting.Value).FirstOrDefault();
+            Issuer = Own(new TestIssuer(GetUser(), AddressRewriter.RewriteAsAuthority(authority, relay.EndPoint)));
         }
     }
 
@@ -98,20 +92,20 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     }
 
     /// <summary>
-    /// Determines whether a client that connected during this run reaches the server of a dependency without a relay. Clients
-    /// of Redis Cluster, Kafka and MongoDB do that after the server has announced its address.
+    /// Determines whether a program has connected to the server of a dependency without a relay. Clients of Redis Cluster and
+    /// MongoDB do that after the server has announced its address.
     /// </summary>
-    public bool IsBypassed(PlannedDependency dependency)
-    {
-        var ports = plan.GetServers(dependency).Select(server => server.Port).ToHashSet();
-        return GetOpenConnections()
-            .Any(connection =>
-                ports.Contains(connection.RemoteEndPoint.Port)
-                && !_earlierClientPorts.Contains(connection.LocalEndPoint.Port)
-                && !_relays.Exists(item => IsRelayed(connection, item.Relay))
-                && IsServerAddress(dependency, connection.RemoteEndPoint.Address)
+    public bool IsBypassed(PlannedDependency dependency) =>
+        _programs
+            .SelectMany(program => program.Destinations)
+            .Except(_relays.Select(item => item.Relay.EndPoint))
+            .Any(destination =>
+                plan.GetServers(dependency)
+                    .Any(server =>
+                        server.Port == destination.Port
+                        && Loopback.Contains(server.Host) == IPAddress.IsLoopback(destination.Address)
+                    )
             );
-    }
 
     public void Dispose()
     {
@@ -120,18 +114,6 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
             resource.Dispose();
         }
     }
-
-    private static IEnumerable<TcpConnectionInformation> GetOpenConnections() =>
-        IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpConnections().Where(item => item.State == TcpState.Established);
-
-    private static IPAddress Normalize(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
-
-    private static bool IsRelayed(TcpConnectionInformation connection, Relay relay) =>
-        relay.HasConnectedFrom(connection.LocalEndPoint.Port)
-        || relay.EndPoint.Equals(new IPEndPoint(Normalize(connection.RemoteEndPoint.Address), connection.RemoteEndPoint.Port));
-
-    private bool IsServerAddress(PlannedDependency dependency, IPAddress address) =>
-        plan.GetServers(dependency).Any(server => Loopback.Contains(server.Host) == IPAddress.IsLoopback(Normalize(address)));
 
     private async Task<List<IPAddress>> ResolveAllowedHostsAsync(CancellationToken cancellationToken)
     {
@@ -151,14 +133,57 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
         return addresses;
     }
 
-    private Relay OpenRelay(PlannedProgram caller, PlannedConnection connection, DnsEndPoint server)
+    /// <summary>Returns the user of <c>prove.yml</c>. Its default audiences are the values of the <c>Audience</c> options.</summary>
+    private TestUser GetUser()
+    {
+        var audiences =
+            from program in plan.Programs
+            from setting in program.Configuration.Values
+            where setting.Key.Contains("Audience", StringComparison.OrdinalIgnoreCase) && !bool.TryParse(setting.Value, out _)
+            select setting.Value;
+        var user = plan.Settings.SignIn!;
+        return user.Audiences.IsEmpty ? user with { Audiences = [.. audiences.Distinct()] } : user;
+    }
+
+    private StubResponse? Respond(PlannedDependency dependency, HttpRequestHead head) =>
+        dependency.IsIssuer ? Issuer?.Respond(head) : dependency.Stub?.FirstOrDefault(response => response.Matches(head));
+
+    /// <summary>Opens the relays of a program, and returns the settings that lead it to them.</summary>
+    private List<(string Key, string Value)> OpenRelays(PlannedProgram program)
+    {
+        var settings = program.Configuration.Variables.ToList();
+        foreach (var connection in program.Connections)
+        {
+            var relay = OpenRelay(program, connection).EndPoint;
+            settings.AddRange(connection.CreateSettings(relay));
+            if (connection.PlaceholderName is { } name)
+            {
+                settings = settings.ConvertAll(setting => (setting.Key, RelayPlaceholder.Replace(setting.Value, name, relay)));
+            }
+        }
+
+        return settings;
+    }
+
+    private EndPoint GetServer(PlannedConnection connection) =>
+        connection switch
+        {
+            { Server: { } server } => server,
+            { Dependency.Program: { } called } => GetProcess(called).EndPoint,
+            _ => _stubs[connection.Dependency].EndPoint,
+        };
+
+    private Relay OpenRelay(PlannedProgram caller, PlannedConnection connection)
     {
         var address = connection.NeedsOwnAddress ? new IPAddress([127, 0, 0, _nextAddress++]) : IPAddress.Loopback;
         var endPoint = new IPEndPoint(address, connection.FixedPort);
         try
         {
-            // Programs that have the same address in their code share its relay.
-            var relay = _relays.Find(item => item.Relay.EndPoint.Equals(endPoint)).Relay ?? Own(new Relay(endPoint, server));
+            // Programs share the relay of an address in their code, and that of the issuer, whose URL is its name.
+            var shared = _relays.Find(item =>
+                item.Relay.EndPoint.Equals(endPoint) || (connection.Dependency.IsIssuer && item.Connection.Dependency.IsIssuer)
+            );
+            var relay = shared.Relay ?? Own(new Relay(endPoint, () => GetServer(connection)));
             _relays.Add((caller, connection, relay));
             return relay;
         }

@@ -1,33 +1,40 @@
 using System.Text.RegularExpressions;
 using Spof.Proving.Network;
 using Spof.Proving.Planning;
+using Spof.Shared;
 
 namespace Spof.Proving.Requests;
 
 /// <summary>A request with the program that receives it.</summary>
-/// <param name="definition">The request.</param>
-/// <param name="program">The program.</param>
-/// <param name="target">The path and query, with unresolved variables.</param>
-internal sealed class PlannedRequest(RequestDefinition definition, PlannedProgram program, string target)
+/// <param name="Definition">The request.</param>
+/// <param name="Program">The program.</param>
+/// <param name="Target">The path and query, with unresolved variables.</param>
+internal sealed record PlannedRequest(RequestDefinition Definition, PlannedProgram Program, string Target)
 {
-    public RequestDefinition Definition => definition;
-
-    public PlannedProgram Program => program;
-
-    public string Target => target;
-
     /// <summary>Gets the route that serves the request; null if the scan found none.</summary>
-    public ProgramEntry? Entry { get; } =
-        RoutePattern.FindEntry(program.Project.Entries, definition.Method, target.Split('?')[0]);
+    public ProgramEntry? Entry { get; init; } =
+        RoutePattern.FindEntry(Program.Project.Entries, Definition.Method, Target.Split('?')[0]);
+
+    /// <summary>Gets a value indicating whether the user did not write it. Its parameters are then filled in during the run.</summary>
+    public bool IsDefault => Definition.At is null;
 
     /// <summary>Gets the name in reports. It has no path values, because they may be secrets.</summary>
-    public string RouteName => Entry?.Name ?? $"{definition.Method} (unknown route)";
+    public string RouteName =>
+        Entry?.Name ?? $"{Definition.Method} {(IsDefault ? TextRedactor.Redact(Target) : "(unknown route)")}";
+
+    public ProbeKind Probe =>
+        this switch
+        {
+            _ when Target.Equals(Program.LivenessPath, StringComparison.OrdinalIgnoreCase) => ProbeKind.Liveness,
+            { Entry.Kind: EntryKind.Health } => ProbeKind.Health,
+            _ => ProbeKind.None,
+        };
 
     /// <summary>Gets the requests that prepare each repetition.</summary>
     public List<PlannedRequest> Before { get; } = [];
 }
 
-/// <summary>Assigns the user's requests to programs, and adds a request for each other GET route without parameters.</summary>
+/// <summary>Assigns the user's requests to programs, and adds a request for each other GET route and each liveness probe.</summary>
 internal static partial class RequestPlanner
 {
     private const int MaxVariableDepth = 8;
@@ -54,14 +61,38 @@ internal static partial class RequestPlanner
         }
 
         var skipped = definitions.Where(definition => definition.IsSkipped).Select(definition => Assign(definition, programs));
-        var covered = requests.Concat(skipped).Select(request => (request?.Program, request?.Entry)).ToHashSet();
-        var defaults =
-            from program in programs
+        var written = requests.Concat(skipped.OfType<PlannedRequest>()).ToList();
+        foreach (var program in programs)
+        {
+            var own = written.FindAll(request => request.Program == program);
+            var defaults = CreateDefaultRequests(program)
+                .Where(request =>
+                    !own.Exists(other => request.Entry is null ? other.Target == request.Target : other.Entry == request.Entry)
+                );
+            requests.AddRange(defaults);
+        }
+
+        return requests;
+    }
+
+    private static List<PlannedRequest> CreateDefaultRequests(PlannedProgram program)
+    {
+        var requests = (
             from entry in program.Project.Entries
-            let pattern = RoutePattern.FromEntry(entry)
-            where pattern?.IsSafeWithoutInput == true && !covered.Contains((program, entry))
-            select new PlannedRequest(new(pattern.RequestMethod, pattern.ShortestPath), program, pattern.ShortestPath);
-        return [.. requests, .. defaults];
+            let route = RoutePattern.FromEntry(entry)
+            where route?.IsSafe == true
+            select new PlannedRequest(new(route.Method, route.ShortestPath), program, route.ShortestPath) { Entry = entry }
+        ).ToList();
+        if (
+            program.LivenessPath is ['/', ..] path
+            && !path.Contains('{')
+            && !requests.Exists(request => request.Probe == ProbeKind.Liveness)
+        )
+        {
+            requests.Add(new(new("GET", path), program, path));
+        }
+
+        return requests;
     }
 
     private static PlannedRequest? Assign(RequestDefinition definition, ImmutableArray<PlannedProgram> programs)

@@ -11,7 +11,12 @@ namespace Spof.Proving.Requests;
 /// <summary>Sends requests to the started programs. It follows no redirect and uses no proxy, so it stays on loopback.</summary>
 /// <param name="root">The repository, which contains the files that requests send.</param>
 /// <param name="getEndPoint">Returns the endpoint of a program.</param>
-internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoint> getEndPoint) : IDisposable
+/// <param name="defaultHeaders">The headers for each request that has none of that name, and is not a <c>@setup</c> request.</param>
+internal sealed class RequestSender(
+    ScanRoot root,
+    Func<PlannedProgram, IPEndPoint> getEndPoint,
+    IEnumerable<KeyValuePair<string, string>> defaultHeaders
+) : IDisposable
 {
     /// <summary>The time limit for requests that prepare others.</summary>
     private static readonly TimeSpan PreparationLimit = TimeSpan.FromSeconds(30);
@@ -51,6 +56,31 @@ internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoi
 
             return outcome;
         };
+    }
+
+    /// <summary>Sends a request once, and returns its response; null if there is none.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="signIn">Returns the path that completes a sign-in for the URL of a redirect, or null. Its cookies are kept.</param>
+    /// <param name="limit">The time limit.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    public async Task<(Outcome Outcome, SavedResponse? Response)> FetchAsync(
+        PlannedRequest request,
+        Func<string, string?> signIn,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
+    {
+        var scope = new VariableScope(_responses, _cookies);
+        var outcome = await SendAsync(request, scope, limit, cancellationToken);
+        var response = scope.LastResponse;
+        var location = outcome.Status is >= 300 and < 400 ? response?.Headers.GetValueOrDefault("Location") : null;
+        if (location is not null && signIn(location) is { } callback)
+        {
+            await SendAsync(new(new("GET", callback), request.Program, callback), scope, limit, cancellationToken);
+            _cookies = scope.Cookies.GetAllCookies();
+        }
+
+        return (outcome, response);
     }
 
     public void Dispose() => _client.Dispose();
@@ -128,14 +158,22 @@ internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoi
             return CreateOutcome(OutcomeKind.NotSent, error.Message);
         }
 
-        Outcome CreateOutcome(OutcomeKind kind, string description) => new(kind, description, watch.Elapsed.TotalSeconds);
+        Outcome CreateOutcome(OutcomeKind kind, string description) =>
+            new(kind, description, watch.Elapsed.TotalSeconds) { Status = status };
     }
 
     private HttpRequestMessage CreateMessage(PlannedRequest request, VariableScope scope)
     {
         var definition = request.Definition;
         var url = new Uri($"http://{getEndPoint(request.Program)}{scope.Expand(request.Target, definition)}");
-        var headers = definition.Headers.Select(header => (header.Name, Value: scope.Expand(header.Value, definition))).ToList();
+        var defaults = defaultHeaders.Where(_ => !definition.IsSetup).Select(header => (Name: header.Key, header.Value));
+
+        // What the user wrote takes precedence over a generated value.
+        var ordered = request.IsDefault ? defaults.Concat(definition.Headers) : definition.Headers.Concat(defaults);
+        var headers = ordered
+            .DistinctBy(header => header.Name, StringComparer.OrdinalIgnoreCase)
+            .Select(header => (header.Name, Value: scope.Expand(header.Value, definition)))
+            .ToList();
         if (scope.Cookies.GetCookieHeader(url) is [_, ..] cookies)
         {
             headers.Add(("Cookie", cookies));
@@ -200,10 +238,15 @@ internal sealed class RequestSender(ScanRoot root, Func<PlannedProgram, IPEndPoi
             }
         }
 
+        var headers = response.Headers.NonValidated.ToDictionary(
+            h => h.Key,
+            h => h.Value.First(),
+            StringComparer.OrdinalIgnoreCase
+        );
+        scope.LastResponse = new(headers, body);
         if (request.Name is { } requestName)
         {
-            var headers = response.Headers.ToDictionary(h => h.Key, h => h.Value.First(), StringComparer.OrdinalIgnoreCase);
-            scope.Responses[requestName] = new(headers, body);
+            scope.Responses[requestName] = scope.LastResponse;
         }
     }
 

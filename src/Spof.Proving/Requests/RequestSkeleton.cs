@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.OpenApi;
 using Spof.Proving.Planning;
@@ -13,36 +12,18 @@ internal static class RequestSkeleton
 {
     private const int MaxExampleDepth = 4;
 
-    /// <summary>Parses an OpenAPI document in JSON format. References to other documents are not followed.</summary>
-    /// <returns>Null if the text is not such a document.</returns>
-    public static OpenApiDocument? ParseOpenApi(string text)
-    {
-        try
-        {
-            // Without validation rules, the errors are those that made the reader skip a part.
-            var result = OpenApiDocument.Parse(text, "json", new() { RuleSet = ValidationRuleSet.GetEmptyRuleSet() });
-            return result.Diagnostic?.Errors.Count > 0 ? null : result.Document;
-        }
-        catch (Exception error)
-            when (error is JsonException or OpenApiException or OpenApiUnsupportedSpecVersionException or ArgumentException)
-        {
-            return null;
-        }
-    }
-
-    /// <summary>
-    /// Returns the text of the file. Requests that need values or may change data are marked with <c>@skip</c>.
-    /// </summary>
+    /// <summary>Returns the text of the file. It has a request with <c>@skip</c> for each route that may change data.</summary>
     public static string Format(IEnumerable<PlannedProgram> programs, ILookup<PlannedProgram, OpenApiDocument> documents)
     {
         var text = new StringBuilder();
         text.Append("# Requests for 'spof prove'. Fill in the values of a request, then remove its @skip line.\n");
+        text.Append("# GET routes are called without a request here.\n");
         foreach (var program in programs)
         {
-            var operations = GetOperations(program, documents[program]);
+            var operations = OpenApiOperations.GroupByEntry(program.Project.Entries, documents[program]);
             foreach (var entry in program.Project.Entries)
             {
-                if (RoutePattern.FromEntry(entry) is { } route)
+                if (RoutePattern.FromEntry(entry) is { IsSafe: false } route)
                 {
                     text.Append(FormatRequest(program, route, operations[entry].FirstOrDefault()));
                 }
@@ -52,20 +33,6 @@ internal static class RequestSkeleton
         return text.ToString();
     }
 
-    private static ILookup<ProgramEntry, OpenApiOperation> GetOperations(
-        PlannedProgram program,
-        IEnumerable<OpenApiDocument> documents
-    ) =>
-        (
-            from document in documents
-            from path in document.Paths ?? []
-            from operation in path.Value.Operations ?? []
-            select (
-                Entry: RoutePattern.FindEntry(program.Project.Entries, operation.Key.Method, path.Key),
-                Operation: operation.Value
-            )
-        ).ToLookup(item => item.Entry, item => item.Operation);
-
     private static string FormatRequest(PlannedProgram program, RoutePattern route, OpenApiOperation? operation)
     {
         var required = operation?.Parameters?.Where(parameter => parameter.Required).ToList() ?? [];
@@ -73,12 +40,7 @@ internal static class RequestSkeleton
             '&',
             required.Where(p => p.In == ParameterLocation.Query).Select(p => $"{p.Name}={FormatVariable(p.Name)}")
         );
-        List<string> lines = ["", "###"];
-        if (!route.IsSafeWithoutInput || required.Count > 0)
-        {
-            lines.Add("# @skip");
-        }
-
+        List<string> lines = ["", "###", "# @skip"];
         var target = query.Length == 0 ? route.FormatWithVariables() : $"{route.FormatWithVariables()}?{query}";
         lines.Add($"{route.RequestMethod} {FormatVariable(program.Name)}{target}");
         lines.AddRange(required.Where(p => p.In == ParameterLocation.Header).Select(p => $"{p.Name}: {FormatVariable(p.Name)}"));

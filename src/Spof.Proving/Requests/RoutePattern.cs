@@ -2,6 +2,12 @@ using System.Text.RegularExpressions;
 
 namespace Spof.Proving.Requests;
 
+/// <summary>A parameter of a route.</summary>
+/// <param name="Name">The name.</param>
+/// <param name="Constraints">The text after the name in the template, such as <c>:int:min(1)</c>.</param>
+/// <param name="Prefix">The template before the parameter. For a query parameter, it is the whole template.</param>
+internal sealed record RouteParameter(string Name, string Constraints, string Prefix);
+
 /// <summary>The method and the path template of an HTTP route.</summary>
 internal sealed partial record RoutePattern(string Method, string Template)
 {
@@ -13,13 +19,20 @@ internal sealed partial record RoutePattern(string Method, string Template)
     /// <summary>Gets the method of a request for the route.</summary>
     public string RequestMethod => Method == AnyMethod ? "GET" : Method;
 
-    /// <summary>Gets a value indicating whether a request needs no input and should not change data.</summary>
-    public bool IsSafeWithoutInput => Method is "GET" or "HEAD" && Template.StartsWith('/') && !ShortestPath.Contains('{');
+    /// <summary>Gets a value indicating whether a request should not change data.</summary>
+    public bool IsSafe => Method is "GET" or "HEAD";
+
+    /// <summary>Gets the required parameters, in their order.</summary>
+    public List<RouteParameter> Parameters =>
+        [
+            .. from match in Parameter.Matches(ShortestPath)
+            select new RouteParameter(match.Groups["name"].Value, match.Groups["constraints"].Value, ShortestPath[..match.Index]),
+        ];
 
     [GeneratedRegex(@"/\{(\*[^/]*|[^/]*\?|\w+=[^/]*)\}")]
     private static partial Regex OptionalSegment { get; }
 
-    [GeneratedRegex(@"\{\**(?<name>\w+)[^/]*?\}")]
+    [GeneratedRegex(@"\{\**(?<name>[\w-]+)(?<constraints>([^{}]|\{\{|\}\})*)\}")]
     private static partial Regex Parameter { get; }
 
     /// <summary>Returns the pattern of a route or health check; null for any other entry.</summary>
@@ -41,6 +54,10 @@ internal sealed partial record RoutePattern(string Method, string Template)
 
     /// <summary>Returns the path with a <c>{{variable}}</c> for each required parameter.</summary>
     public string FormatWithVariables() => Parameter.Replace(ShortestPath, "{{${name}}}");
+
+    /// <summary>Returns the path with the escaped value of each required parameter.</summary>
+    public string Format(Func<string, string> getValue) =>
+        Parameter.Replace(ShortestPath, match => Uri.EscapeDataString(getValue(match.Groups["name"].Value)));
 
     private static bool IsGrpcMethod(ProgramEntry entry, string path) =>
         entry.Kind == EntryKind.GrpcMethod

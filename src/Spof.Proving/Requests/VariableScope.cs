@@ -21,6 +21,8 @@ internal sealed partial class VariableScope(IReadOnlyDictionary<string, SavedRes
 
     public Dictionary<string, SavedResponse> Responses { get; } = new(responses);
 
+    public SavedResponse? LastResponse { get; set; }
+
     public CookieContainer Cookies { get; } = CopyCookies(cookies);
 
     [GeneratedRegex(@"\{\{\s*(?<expression>[^{}]+?)\s*\}\}")]

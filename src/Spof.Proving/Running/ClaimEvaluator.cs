@@ -29,13 +29,21 @@ internal static class ClaimEvaluator
         var reason = outcome switch
         {
             _ when outcomes.Any(other => other.Kind == OutcomeKind.NotSent) => "the request could not be prepared",
+            _ when outcomes.Any(other => other.IsRateLimited) => "the program limited the rate of requests",
             _ when outcome.IsSuccess != outcomes[^2].IsSuccess => "the repetitions had different outcomes",
             { IsSuccess: false } when isMachineBusy => "unrelated requests failed too, so the machine may be too busy",
             { IsSuccess: true } when isDependent && claim.Calls == CallFrequency.Never => "this request does not call it",
             { IsSuccess: true } when isDependent && claim.Calls == CallFrequency.Sometimes =>
                 "this request does not call it every time",
+            { IsSuccess: true, Status: >= 300 } when claim.Prediction != Prediction.Works && MayHideFailure(claim, outcome) =>
+                "this request gets the same status with and without it",
             _ => null,
         };
         return reason is null ? Evaluate(claim, outcome) : claim with { Outcome = outcome, Reason = reason };
     }
+
+    /// <summary>An expected 404 or redirect may also be the answer to a failed call, unless it came after the end of the outage.</summary>
+    private static bool MayHideFailure(Claim claim, Outcome outcome) =>
+        claim is { Calls: CallFrequency.Always, RequestAt: null }
+        && (claim.Phase != ProofPhase.ShortOutage || outcome.Seconds < ProofResult.ShortOutageSeconds - 1);
 }

@@ -39,6 +39,11 @@ internal sealed class DependencyTest(
     /// <summary>The longest wait for a route that should work. The scan reports a route that waits longer as hanging.</summary>
     private const double MaxWaitSeconds = 60;
 
+    /// <summary>The number of requests that can all start at the beginning of one short outage.</summary>
+    private const int MaxRequestsInShortOutage = 32;
+
+    private static readonly TimeSpan ShortOutage = TimeSpan.FromSeconds(ProofResult.ShortOutageSeconds);
+
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     /// <summary>The time between the starts of two requests. A burst would starve the thread pool of a program.</summary>
@@ -58,12 +63,14 @@ internal sealed class DependencyTest(
 
     public async Task<List<Claim>> RunAsync()
     {
-        // Silence comes first, because it should meet connections that are still intact.
+        await TestShortOutagesAsync();
+
+        // Silence comes before the long refusal, because it should meet connections that are intact.
         await TestOutageAsync(ProofPhase.Silent);
         await TestOutageAsync(ProofPhase.Refused);
-        if (run.Options.TestsStartup)
+        await TestOutageAsync(ProofPhase.RefusedAtStartup);
+        if (run.Options.TestsSilentStartup)
         {
-            await TestOutageAsync(ProofPhase.RefusedAtStartup);
             await TestOutageAsync(ProofPhase.SilentAtStartup);
         }
 
@@ -84,19 +91,72 @@ internal sealed class DependencyTest(
 
     private static bool IsStartup(ProofPhase phase) => phase is ProofPhase.RefusedAtStartup or ProofPhase.SilentAtStartup;
 
+    /// <summary>Tests the routes that call the dependency. An outcome that contradicts the scan must occur twice.</summary>
+    private async Task TestShortOutagesAsync()
+    {
+        var requests = Requests.FindAll(traced =>
+            traced.Request.Probe == ProbeKind.None && traced.Calls.GetValueOrDefault(dependency) == CallFrequency.Always
+        );
+        var first = await SendInShortOutagesAsync(requests);
+        var second = await SendInShortOutagesAsync(
+            requests.FindAll(traced => Evaluate(traced, first[traced]).Verdict == ClaimVerdict.Refuted)
+        );
+        _claims.AddRange(requests.Select(traced => Evaluate(traced, second.GetValueOrDefault(traced) ?? first[traced])));
+
+        Claim Evaluate(TracedRequest traced, Outcome last)
+        {
+            var route = predictions.PredictShortOutage(traced.Request.Program, traced.Request.Entry);
+            var claim = CreateClaim(traced, ProofPhase.ShortOutage, route);
+            return ClaimEvaluator.EvaluateRequest(claim, route.IsDependent, [first[traced], last], isMachineBusy: false);
+        }
+    }
+
+    private async Task<Dictionary<TracedRequest, Outcome>> SendInShortOutagesAsync(List<TracedRequest> requests)
+    {
+        var outcomes = new Dictionary<TracedRequest, Outcome>();
+        foreach (var batch in requests.Chunk(run.Options.IsSequential ? 1 : MaxRequestsInShortOutage))
+        {
+            run.ReportProgress($"{dependency.Name}: {ProofPhase.ShortOutage.Describe()}");
+            var consumers = _programs.FindAll(IsConnectedConsumer);
+            var repetitions = await PrepareAsync([.. batch], count: 1);
+            _relays.ForEach(relay => relay.Refuse());
+            var responses = Task.WhenAll(
+                batch.Select(
+                    async (traced, index) =>
+                    {
+                        await Task.Delay(index * RequestSpacing / 2, cancellationToken);
+                        return await repetitions[traced][0](ShortOutage + GetTimeLimit(traced, ProofPhase.ShortOutage));
+                    }
+                )
+            );
+            await Task.Delay(ShortOutage, cancellationToken);
+            _relays.ForEach(relay => relay.Restore());
+            foreach (var (traced, outcome) in batch.Zip(await responses))
+            {
+                outcomes[traced] = outcome;
+            }
+
+            // A client that limits the duration of its retries must not take two outages for one.
+            await Task.WhenAll(RecoverAsync(consumers, recordsResults: true), Task.Delay(ShortOutage + Pause, cancellationToken));
+        }
+
+        return outcomes;
+    }
+
     private async Task TestOutageAsync(ProofPhase phase)
     {
         run.ReportProgress($"{dependency.Name}: {phase.Describe()}");
         var consumers = _programs.FindAll(IsConnectedConsumer);
         var restarted = _programs.FindAll(program => IsStartup(phase) && program.Plan.Calls(dependency));
         var requests = Requests.FindAll(traced => !IsStartup(phase) || CanTestAtStartup(traced.Request));
-        var repetitions = await PrepareAsync(requests);
+        var repetitions = await PrepareAsync(requests, MaxRepetitions);
 
         _relays.ForEach(IsSilent(phase) ? relay => relay.Silence() : relay => relay.Refuse());
-        var startups = await Task.WhenAll(
-            restarted.Select(program => program.RestartAsync(run.Options.RecoveryLimit, cancellationToken))
-        );
-        var notStarted = restarted.Where((_, index) => !startups[index].IsSuccess).Select(program => program.Plan).ToList();
+        var startups = await Task.WhenAll(restarted.Select(RestartDuringOutageAsync));
+        var notStarted = restarted
+            .Where((program, index) => !startups[index].IsSuccess || program.HasExited)
+            .Select(program => program.Plan)
+            .ToList();
         requests.RemoveAll(traced => notStarted.Any(program => IsServedBy(traced, program)));
         var outcomes = await SendAllAsync(requests, repetitions, phase);
         await Task.Delay(Pause, cancellationToken);
@@ -113,12 +173,30 @@ internal sealed class DependencyTest(
         await RecoverAsync(consumers, recordsResults: !IsStartup(phase));
     }
 
-    private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(List<TracedRequest> requests)
+    /// <summary>The claim is about production, so a failure of code that runs only in Development does not refute it.</summary>
+    private async Task<Outcome> RestartDuringOutageAsync(RunningProgram program)
+    {
+        var startup = await program.RestartAsync(run.Options.RecoveryLimit, cancellationToken);
+        var isExpected = startup.IsSuccess || predictions.PredictStartup(program.Plan).Prediction == Prediction.Fails;
+        if (isExpected || !program.Plan.Configuration.IsDevelopment)
+        {
+            return startup;
+        }
+
+        var second = await program.RestartOutsideDevelopmentAsync(run.Options.RecoveryLimit, cancellationToken);
+        program.Dispose();
+        return second.IsSuccess ? second with { Description = "started, but not in Development" } : startup;
+    }
+
+    private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(
+        List<TracedRequest> requests,
+        int count
+    )
     {
         var repetitions = requests.ToDictionary(traced => traced, _ => new List<Func<TimeSpan, Task<Outcome>>>());
         foreach (var (traced, prepared) in repetitions)
         {
-            while (prepared.Count < MaxRepetitions)
+            while (prepared.Count < count)
             {
                 prepared.Add(await run.Sender.PrepareAsync(traced.Request, cancellationToken));
             }
@@ -162,11 +240,19 @@ internal sealed class DependencyTest(
         return outcomes;
     }
 
-    /// <summary>Returns the patience, plus the time for which the scan predicts that a working route waits.</summary>
+    /// <summary>
+    /// Returns the patience, plus the time for which the scan predicts that a working route waits, or that refused calls are retried.
+    /// </summary>
     private TimeSpan GetTimeLimit(TracedRequest traced, ProofPhase phase)
     {
         var route = Predict(traced, IsSilent(phase));
-        var wait = route.Prediction == Prediction.Fails ? 0 : Math.Min(route.WaitSeconds ?? MaxWaitSeconds, MaxWaitSeconds);
+        var wait = route.Prediction switch
+        {
+            Prediction.Fails when !IsSilent(phase) && predictions.MayRetry(traced.Request.Program, traced.Request.Entry) =>
+                MaxWaitSeconds,
+            Prediction.Fails => 0,
+            _ => Math.Min(route.WaitSeconds ?? MaxWaitSeconds, MaxWaitSeconds),
+        };
         return run.Options.Patience + TimeSpan.FromSeconds(Math.Ceiling(wait));
     }
 
@@ -196,14 +282,18 @@ internal sealed class DependencyTest(
         // The scan does not tell which routes of a program fail if its startup requires the dependency.
         var dependsOnStartup = IsStartup(phase) && predictions.PredictStartup(request.Program).Prediction != Prediction.Works;
         var prediction = dependsOnStartup && route.Prediction == Prediction.Works ? Prediction.Unknown : route.Prediction;
-        var claim = new Claim(dependency.Name, request.Program.Name, request.RouteName, phase, prediction)
-        {
-            Calls = traced.Calls.GetValueOrDefault(dependency),
-            At = route.At,
-            RequestAt = request.Definition.At,
-        };
+        var claim = CreateClaim(traced, phase, route with { Prediction = prediction });
         return ClaimEvaluator.EvaluateRequest(claim, route.IsDependent, outcomes, isMachineBusy);
     }
+
+    private Claim CreateClaim(TracedRequest traced, ProofPhase phase, RoutePrediction route) =>
+        new(dependency.Name, traced.Request.Program.Name, traced.Request.RouteName, phase, route.Prediction)
+        {
+            Calls = traced.Calls.GetValueOrDefault(dependency),
+            Probe = traced.Request.Probe,
+            At = route.At,
+            RequestAt = traced.Request.Definition.At,
+        };
 
     /// <summary>
     /// A new instance works if it starts, and serves the requests that a running instance served during the outage.
@@ -217,9 +307,9 @@ internal sealed class DependencyTest(
             .Select(c => (c.Subject, c.RequestAt))
             .ToList();
         var broken = claims.Find(c => c.Phase == phase && !c.Outcome!.IsSuccess && worked.Contains((c.Subject, c.RequestAt)));
-        if (startup.IsSuccess && program.HasExited)
+        if (startup.IsSuccess && program is { HasCrashed: true, IsStopped: false })
         {
-            startup = startup with { Kind = OutcomeKind.Failed, Description = program.DescribeExit() };
+            startup = program.CreateExitOutcome(startup.Seconds);
         }
         else if (broken is { Verdict: not ClaimVerdict.NotTested })
         {
@@ -239,7 +329,6 @@ internal sealed class DependencyTest(
     /// </summary>
     private async Task RecoverAsync(List<RunningProgram> consumers, bool recordsResults)
     {
-        run.ReportProgress($"{dependency.Name}: {ProofPhase.Recovery.Describe()}");
         var watch = Stopwatch.StartNew();
 
         // A program that is called by others recovers first, so that its callers are not blamed.
@@ -256,7 +345,7 @@ internal sealed class DependencyTest(
 
             if (!outcome.IsSuccess)
             {
-                run.ReportProgress($"{program.Plan.Name}: {outcome.Description}; restarting it");
+                run.ReportProgress($"Restarting {program.Plan.Name}");
                 await program.RestartAsync(ProofRunner.StartupLimit, cancellationToken);
                 await RemoveBrokenRequestsAsync(program);
                 watch.Restart();
@@ -301,7 +390,7 @@ internal sealed class DependencyTest(
             await Task.Delay(Pause / 2, cancellationToken);
         }
 
-        return new(OutcomeKind.Failed, program.DescribeExit(), watch.Elapsed.TotalSeconds);
+        return program.CreateExitOutcome(watch.Elapsed.TotalSeconds);
     }
 
     /// <summary>
@@ -310,8 +399,8 @@ internal sealed class DependencyTest(
     private async Task<bool> WorksAgainAsync(TracedRequest traced)
     {
         var (outcome, called) = await run.Tracer.SendAsync(traced.Request, run.Options.Patience);
-        return outcome.IsSuccess
-            && (traced.Calls.GetValueOrDefault(dependency) != CallFrequency.Always || called.Contains(dependency));
+        var usesFallback = traced.Calls.GetValueOrDefault(dependency) == CallFrequency.Always && !called.Contains(dependency);
+        return outcome.IsRateLimited || (outcome.IsSuccess && !usesFallback);
     }
 
     /// <summary>
@@ -321,7 +410,7 @@ internal sealed class DependencyTest(
     {
         foreach (var traced in run.Requests.FindAll(traced => traced.Request.Program == program.Plan))
         {
-            if (!(await run.Tracer.TraceAsync(traced.Request)).Outcome.IsSuccess)
+            if ((await run.Tracer.TraceAsync(traced.Request)).Outcome is { IsSuccess: false, IsRateLimited: false })
             {
                 run.Requests.Remove(traced);
             }

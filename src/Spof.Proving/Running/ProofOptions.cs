@@ -14,8 +14,8 @@ internal sealed record ProofOptions
     /// <summary>True to trace the requests without any outage.</summary>
     public bool IsTraceOnly { get; init; }
 
-    /// <summary>True to also start the programs during each outage.</summary>
-    public bool TestsStartup { get; init; }
+    /// <summary>True to also start the programs while a dependency is silent.</summary>
+    public bool TestsSilentStartup { get; init; }
 
     /// <summary>True to send one request at a time during an outage.</summary>
     public bool IsSequential { get; init; }

@@ -1,3 +1,4 @@
+using Microsoft.OpenApi;
 using Spof.Files;
 using Spof.Proving.Planning;
 using Spof.Proving.Programs;
@@ -25,7 +26,12 @@ internal sealed class ProofRunner(
 
     /// <summary>Runs the plan. All started processes have ended when the method returns or throws.</summary>
     /// <exception cref="ProofException">A program does not build, or a relay cannot listen.</exception>
-    public async Task<ProofResult> RunAsync(ScanRoot root, ProgramBuilder builder, IReadOnlyList<PlannedRequest> requests)
+    public async Task<ProofResult> RunAsync(
+        ScanRoot root,
+        ProgramBuilder builder,
+        IReadOnlyList<PlannedRequest> requests,
+        Func<PlannedProgram, IEnumerable<OpenApiDocument>> readDocuments
+    )
     {
         var assemblies = new Dictionary<PlannedProgram, string>();
         foreach (var program in plan.Programs)
@@ -39,15 +45,31 @@ internal sealed class ProofRunner(
         await StartProgramsAsync(testBed);
 
         reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
-        using var sender = new RequestSender(root, program => testBed.GetProcess(program).EndPoint);
+        var headers = plan.Settings.Headers.WithComparers(StringComparer.OrdinalIgnoreCase);
+        if (testBed.Issuer is { } issuer && !headers.ContainsKey("Authorization"))
+        {
+            headers = headers.Add("Authorization", $"Bearer {issuer.AccessToken}");
+        }
+
+        using var sender = new RequestSender(root, program => testBed.GetProcess(program).EndPoint, headers);
         var tracer = new RequestTracer(testBed, sender, cancellationToken);
         var traces = new List<TracedRequest>();
-        foreach (var request in requests)
+        foreach (var request in requests.Where(request => !request.IsDefault))
         {
             traces.Add(await tracer.TraceAsync(request));
         }
 
-        WarnAboutExitedPrograms(testBed);
+        foreach (var defaults in requests.Where(request => request.IsDefault).GroupBy(request => request.Program))
+        {
+            if (!testBed.GetProcess(defaults.Key).HasExited)
+            {
+                var explorer = new RequestExplorer(defaults.Key, testBed, sender, tracer, cancellationToken);
+                traces.AddRange(await explorer.TraceAsync([.. defaults], readDocuments(defaults.Key), plan.Settings.Parameters));
+            }
+        }
+
+        WarnAboutCrashedPrograms(testBed);
+        WarnAboutRejections(traces, hasIssuer: testBed.Issuer is not null);
         _crashedNames.AddRange(testBed.Programs.Where(program => program.HasCrashed).Select(program => program.Plan.Name));
         var testable = traces.FindAll(traced =>
             traced.Outcome.IsSuccess
@@ -81,17 +103,44 @@ internal sealed class ProofRunner(
             if (outcome.Kind == OutcomeKind.NoResponse)
             {
                 _crashedNames.Add(program.Plan.Name);
-                _warnings.Add($"{program.Plan.Name} is {outcome.Description}. It must listen on the address in ASPNETCORE_URLS.");
+                _warnings.Add($"{program.Plan.Name} {outcome.Description}.");
             }
         }
     }
 
-    private void WarnAboutExitedPrograms(TestBed testBed) =>
+    private void WarnAboutCrashedPrograms(TestBed testBed) =>
         _warnings.AddRange(
             from program in testBed.Programs
-            where program.HasExited
+            where program.HasCrashed
             select $"{program.Plan.Name} {program.DescribeExit()}, before any outage. To see its output, run it with 'dotnet run'."
         );
+
+    private void WarnAboutRejections(List<TracedRequest> traces, bool hasIssuer)
+    {
+        var statuses = traces
+            .Where(traced => traced is { Request.IsDefault: true, Outcome.IsSuccess: false })
+            .Select(traced => traced.Outcome.Status)
+            .ToList();
+        if (statuses.Contains(401))
+        {
+            var advice = hasIssuer
+                ? "check 'audience' under 'signIn'"
+                : "add 'signIn' for a test issuer, or 'headers' for a key or token";
+            _warnings.Add($"Some routes answered 401. In {ProofSettings.FileName}, {advice}.");
+        }
+
+        if (statuses.Contains(400))
+        {
+            _warnings.Add($"Some routes answered 400. In {ProofSettings.FileName}, add valid values under 'parameters'.");
+        }
+
+        if (statuses.Contains(403) && hasIssuer)
+        {
+            _warnings.Add(
+                $"Some routes answered 403. In {ProofSettings.FileName}, add 'roles', 'scopes' or 'claims' under 'signIn'."
+            );
+        }
+    }
 
     private bool IsSelected(PlannedProgram program, string route) => options.Routes?.Contains(program, route) ?? true;
 
@@ -130,7 +179,9 @@ internal sealed class ProofRunner(
             return $"a client connects to {dependency.Name} directly, which bypasses the relay";
         }
 
-        return testBed.GetRelays(dependency).Exists(relay => relay.SentBytes > 0) ? null : $"nothing called {dependency.Name}";
+        return testBed.Programs.Any(program => !program.HasExited && program.Plan.Calls(dependency))
+            ? null
+            : "no running program calls it";
     }
 
     /// <summary>Returns an untested claim for each route, consumer and job that the scan connects with a dependency.</summary>

@@ -22,9 +22,8 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
     public async Task<TracedRequest> TraceAsync(PlannedRequest request)
     {
         var first = await SendAsync(request, ResponseLimit);
-        while (!first.Outcome.IsSuccess && _sinceStart.Elapsed < WarmUpTime)
+        while (await WaitIfWarmingUpAsync(first.Outcome))
         {
-            await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
             first = await SendAsync(request, ResponseLimit);
         }
 
@@ -42,7 +41,26 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
                 item => item.Key,
                 item => item.Value == repetitions.Count ? CallFrequency.Always : CallFrequency.Sometimes
             );
-        return new(request, repetitions[^1].Outcome, calls);
+        // The error of a default request counts only if the request reaches a dependency each time.
+        var outcome = repetitions[^1].Outcome;
+        var isMereError =
+            request is { IsDefault: true, Definition.ExpectedStatus: not null } && !calls.ContainsValue(CallFrequency.Always);
+        return new(request, isMereError ? outcome with { Kind = OutcomeKind.Failed } : outcome, calls);
+    }
+
+    /// <summary>Waits and returns true if a request should be repeated, because its program may still be starting.</summary>
+    public async Task<bool> WaitIfWarmingUpAsync(Outcome outcome)
+    {
+        if (
+            outcome is not { Kind: OutcomeKind.Failed or OutcomeKind.NotSent, Status: null or >= 500 }
+            || _sinceStart.Elapsed >= WarmUpTime
+        )
+        {
+            return false;
+        }
+
+        await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken);
+        return true;
     }
 
     /// <summary>Sends a request once, and returns the dependencies that received data meanwhile.</summary>

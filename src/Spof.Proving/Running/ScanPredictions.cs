@@ -1,5 +1,7 @@
 using Spof.Analysis;
+using Spof.Libraries;
 using Spof.Proving.Planning;
+using Spof.Shared;
 
 namespace Spof.Proving.Running;
 
@@ -16,6 +18,7 @@ internal sealed class ScanPredictions
     private readonly DeploymentTarget _target;
     private readonly ServiceMap _services;
     private readonly PlannedDependency _dependency;
+    private readonly List<CodeFinding> _databasesWithoutRetries;
     private readonly FailureSimulationResult _refused;
     private readonly FailureSimulationResult _silent;
 
@@ -24,6 +27,10 @@ internal sealed class ScanPredictions
         _dependency = dependency;
         _target = plan.Target with { Dependencies = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform) };
         _services = new(_target);
+        _databasesWithoutRetries =
+        [
+            .. plan.System.CodeFindings.Where(f => f is { RuleId: RuleIds.DatabaseWithoutRetry, Caveat: null }),
+        ];
         var system = plan.System with { Targets = [_target] };
         FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];
         _refused = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Refused, fixIds: []);
@@ -61,6 +68,34 @@ internal sealed class ScanPredictions
             : outcome.State != RouteState.Up;
         return new(prediction, isDependent, outcome.Wait is null ? 0 : outcome.Wait.Seconds, at);
     }
+
+    /// <summary>Returns the prediction for a short outage, which a route that requires the dependency survives only with retries.</summary>
+    public RoutePrediction PredictShortOutage(PlannedProgram program, ProgramEntry? entry)
+    {
+        var route = PredictRoute(program, entry, isSilent: false);
+        if (route.Prediction != Prediction.Fails)
+        {
+            return route;
+        }
+
+        // Most other drivers hold calls back while they reconnect, without calling that a retry.
+        var failsAtOnce = _dependency.Technology.IsRelational || _dependency.Technology == Server.Http;
+        var clients = GetRequiredClients(program, entry);
+        var prediction = clients switch
+        {
+            _ when failsAtOnce && clients.Exists(client => client.HasRetry == false) => Prediction.Fails,
+
+            // Jitter can halve the delays.
+            [_, ..] when clients.TrueForAll(client => client.RetryDelaySeconds >= 2 * ProofResult.ShortOutageSeconds) =>
+                Prediction.Works,
+            _ => Prediction.Unknown,
+        };
+        return route with { Prediction = prediction };
+    }
+
+    /// <summary>Determines whether a route may wait for retries before it fails.</summary>
+    public bool MayRetry(PlannedProgram program, ProgramEntry? entry) =>
+        GetRequiredClients(program, entry).Exists(client => client.HasRetry != false);
 
     /// <summary>Returns the prediction for a new instance of a program, with the call that it depends on.</summary>
     public (Prediction Prediction, SourcePosition? At) PredictStartup(PlannedProgram program)
@@ -122,6 +157,26 @@ internal sealed class ScanPredictions
         };
         return new(prediction, call?.Level >= DependencyStrength.Soft, call is null ? 0 : null, At: null);
     }
+
+    /// <summary>Returns the measures of the clients through which a route requires the dependency, with those of the deployment.</summary>
+    private List<Resilience> GetRequiredClients(PlannedProgram program, ProgramEntry? entry) =>
+        [
+            .. from need in entry?.Needs ?? []
+            where
+                need.Level == DependencyStrength.Hard
+                && program.DependenciesByClient.GetValueOrDefault(need.Dependency) == _dependency
+            let client = program.Project.Dependencies.First(client => client.Id == need.Dependency)
+            let call = GetCalls(program).FirstOrDefault(call => call.CodeDependencyIds.Contains(client.Id))
+            let resilience = call?.Client ?? client.Resilience
+            select IsReportedWithoutRetries(client) ? resilience with { HasRetry = false } : resilience,
+        ];
+
+    private bool IsReportedWithoutRetries(CodeDependency client) =>
+        _databasesWithoutRetries.Exists(finding =>
+            finding.NodeId == client.Id || client.Evidence.Select(GetLine).Intersect(finding.Evidence.Select(GetLine)).Any()
+        );
+
+    private static (string Path, int Line) GetLine(Evidence evidence) => (evidence.At.Path, evidence.At.Line);
 
     private IEnumerable<RouteOutcome> GetRoutes(PlannedProgram program, bool isSilent) =>
         (isSilent ? _silent : _refused).Services.Where(s => s.Service.Id == program.ComponentId).SelectMany(s => s.Routes);

@@ -16,7 +16,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
     /// <summary>A recovery that takes this long is shown although it was predicted.</summary>
     private const double SlowRecoverySeconds = 15;
 
-    /// <summary>Writes the requests that failed, then the claims that were not confirmed, then the counts.</summary>
+    /// <summary>Writes the requests that failed, the claims that were not confirmed, the effect of each outage, and the counts.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="screen">The width and color support of the terminal.</param>
     /// <param name="showsConfirmed">True to list the confirmed claims too.</param>
@@ -27,9 +27,21 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             output.WriteWithHangingIndent("! ", warning, screen.Width);
         }
 
-        foreach (var trace in result.Traces.Where(trace => isTraceOnly || !trace.Outcome.IsSuccess))
+        foreach (var trace in result.Traces.Where(trace => trace.Outcome.IsSuccess ? isTraceOnly : trace.RequestAt is not null))
         {
             output.WriteWithHangingIndent(trace.Outcome.IsSuccess ? "  " : "! ", DescribeTrace(trace), screen.Width);
+        }
+
+        var maxListed = showsConfirmed || isTraceOnly ? int.MaxValue : 3;
+        var failedDefaults = result.Traces.Where(trace => trace is { Outcome.IsSuccess: false, RequestAt: null });
+        foreach (var traces in failedDefaults.GroupBy(trace => (trace.Program, trace.Outcome.Description)))
+        {
+            var routes = Phrases.FormatList(traces.Select(trace => trace.Route), maxListed);
+            output.WriteWithHangingIndent(
+                "? ",
+                $"Left out of {traces.Key.Program}, because they fail without an outage ({traces.Key.Description}): {routes}",
+                screen.Width
+            );
         }
 
         var listed = result.Claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToLookup(GetGroupKey);
@@ -42,15 +54,22 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             var claims in result.Claims.Where(c => c.Verdict == ClaimVerdict.NotTested).GroupBy(c => (c.Dependency, c.Reason))
         )
         {
-            var routes = Phrases.FormatList(
-                claims.Select(claim => $"{claim.Program} {claim.Subject}").Distinct(),
-                showsConfirmed ? 1000 : 3
-            );
+            var routes = Phrases.FormatList(claims.Select(claim => $"{claim.Program} {claim.Subject}").Distinct(), maxListed);
             output.WriteWithHangingIndent(
                 "? ",
                 $"Not tested without {claims.Key.Dependency}, because {claims.Key.Reason}: {routes}",
                 screen.Width
             );
+        }
+
+        foreach (var claims in result.Claims.GroupBy(claim => claim.Dependency))
+        {
+            var sentences = OutageSummary.Describe(claims, result.EarlierShortOutageFailures.GetValueOrDefault(claims.Key));
+            if (sentences.Count > 0)
+            {
+                output.WriteLine(screen.FormatBold(MakeSafe($"Without {claims.Key}:")));
+                sentences.ForEach(sentence => output.WriteWithHangingIndent("  ", sentence, screen.Width));
+            }
         }
 
         output.WriteLine(screen.FormatBold(Summarize()));
@@ -116,7 +135,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
     private static void WriteClaims(TextWriter output, TerminalStyle screen, Claim[] claims, bool showsConfirmed)
     {
         var worst = claims.MinBy(claim => claim.Verdict)!;
-        if (IsUnremarkable(worst) && !showsConfirmed)
+        if (claims.All(IsUnremarkable) && !showsConfirmed)
         {
             return;
         }
@@ -141,10 +160,16 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
         }
     }
 
+    /// <summary>Determines whether the summary of the outage says enough about a claim.</summary>
     private static bool IsUnremarkable(Claim claim) =>
-        claim is { Phase: ProofPhase.Recovery, Verdict: not ClaimVerdict.Refuted }
-            ? claim.Outcome is { IsSuccess: true, Seconds: < SlowRecoverySeconds }
-            : claim.Verdict == ClaimVerdict.Confirmed;
+        claim switch
+        {
+            { Verdict: ClaimVerdict.Refuted } => false,
+            { Phase: ProofPhase.Recovery } => claim.Outcome is { IsSuccess: true, Seconds: < SlowRecoverySeconds },
+            { Calls: CallFrequency.Never, Outcome.IsSuccess: true } => true,
+            { Verdict: ClaimVerdict.Observed } => claim.Phase is ProofPhase.ShortOutage or ProofPhase.RefusedAtStartup,
+            _ => true,
+        };
 
     private static string DescribeComparison(Claim claim)
     {
@@ -216,6 +241,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             ["verdict"] = FormatName(claim.Verdict),
             ["outcome"] = ConvertOutcome(claim.Outcome),
             ["calls"] = FormatName(claim.Calls),
+            ["probe"] = FormatName(claim.Probe),
             ["reason"] = claim.Reason,
             ["at"] = claim.At?.ToString(),
             ["request"] = claim.RequestAt?.ToString(),

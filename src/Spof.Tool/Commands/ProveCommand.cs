@@ -28,7 +28,10 @@ internal sealed class ProveCommand
         Arity = ArgumentArity.ZeroOrMore,
     };
     private readonly Option<bool> _trace = new("--trace") { Description = "Only show which dependencies each request calls." };
-    private readonly Option<bool> _start = new("--start") { Description = "Also start the programs during each outage." };
+    private readonly Option<bool> _start = new("--start")
+    {
+        Description = "Also start the programs while a dependency is silent, which takes longer.",
+    };
     private readonly Option<string?> _since = new("--since")
     {
         HelpName = "ref",
@@ -134,8 +137,15 @@ internal sealed class ProveCommand
         {
             // The claims must not come from earlier observations, or a run would confirm itself.
             var settings = files.ReadSettings();
-            var assessment = await ScanPipeline.RunAsync(request with { UsesObservations = false }, progress, cancellationToken);
-            return ProofPlanner.CreatePlan(assessment.System, files.Root, settings, allowedHosts);
+            var system = await ScanPipeline.LinkAllProgramsAsync(
+                request with
+                {
+                    UsesObservations = false,
+                },
+                progress,
+                cancellationToken
+            );
+            return ProofPlanner.CreatePlan(system, files.Root, settings, allowedHosts);
         }
     }
 
@@ -162,7 +172,13 @@ internal sealed class ProveCommand
 
         await ConfirmAsync(parsed, cancellationToken);
         var runner = new ProofRunner(plan, options, step => ReportProgress(parsed, step), cancellationToken);
-        var result = await runner.RunAsync(files.Root, new ProgramBuilder(FindDotnet(), !parsed.GetValue(_noBuild)), requests);
+        var result = await runner.RunAsync(
+            files.Root,
+            new ProgramBuilder(FindDotnet(), !parsed.GetValue(_noBuild)),
+            requests,
+            files.ReadOpenApiDocuments
+        );
+        result = result with { EarlierShortOutageFailures = ShortOutageHistory.Update(request, result) };
         WriteReport(parsed, new(result, options.IsTraceOnly));
         if (!options.IsTraceOnly && files.WriteObservations(plan, result) is > 0 and var count)
         {
@@ -225,7 +241,7 @@ internal sealed class ProveCommand
         {
             Patience = TimeSpan.FromSeconds(parsed.GetValue(_patience)),
             IsTraceOnly = parsed.GetValue(_trace),
-            TestsStartup = parsed.GetValue(_start),
+            TestsSilentStartup = parsed.GetValue(_start),
             IsSequential = parsed.GetValue(_sequential),
             Dependencies = [.. plan.Dependencies.Where(dependency => names.Length == 0 || names.Contains(dependency.Name))],
             Routes = parsed.GetValue(_since) is { } since ? new(plan, files.FindChangedFiles(since, cancellationToken)) : null,

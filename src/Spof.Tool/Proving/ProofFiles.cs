@@ -1,3 +1,4 @@
+using Microsoft.OpenApi;
 using Spof.Files;
 using Spof.Proving.Observations;
 using Spof.Proving.Planning;
@@ -47,27 +48,25 @@ internal sealed class ProofFiles(ScanRequest request)
     /// <returns>A sentence for each file.</returns>
     public IEnumerable<string> WriteSkeleton(ProofPlan plan)
     {
-        var documents =
-            from program in plan.Programs
-            from file in FindOpenApiFiles(program)
-            let document = RequestSkeleton.ParseOpenApi(file.Text)
-            where document is not null
-            select (program, document);
+        var documents = plan.Programs.SelectMany(ReadOpenApiDocuments, (program, document) => (program, document));
         var requests = RequestSkeleton.Format(plan.Programs, documents.ToLookup(item => item.program, item => item.document));
         var problems = FindInvalidOpenApiFiles(plan)
             .Select(path => $"{SafeText.MakeSafe(path)} was ignored, because it is not a valid OpenAPI document.");
         return
         [
             .. problems,
-            WriteIfMissing(ProofSettings.FileName, FormatSettingsSkeleton(plan)),
+            WriteIfMissing(ProofSettings.FileName, SettingsSkeleton.Format(plan)),
             WriteIfMissing(RequestsFileName, requests),
         ];
     }
 
+    public IEnumerable<OpenApiDocument> ReadOpenApiDocuments(PlannedProgram program) =>
+        FindOpenApiFiles(program).Select(file => OpenApiOperations.Parse(file.Text)).OfType<OpenApiDocument>();
+
     public IEnumerable<string> FindInvalidOpenApiFiles(ProofPlan plan) =>
         plan
             .Programs.SelectMany(FindOpenApiFiles)
-            .Where(file => RequestSkeleton.ParseOpenApi(file.Text) is null)
+            .Where(file => OpenApiOperations.Parse(file.Text) is null)
             .Select(file => file.Path)
             .Distinct();
 
@@ -100,38 +99,6 @@ internal sealed class ProofFiles(ScanRequest request)
         {
             return [];
         }
-    }
-
-    private static string FormatSettingsSkeleton(ProofPlan plan)
-    {
-        List<string> lines =
-        [
-            "# Settings for 'spof prove'. Programs also read their appsettings files and user secrets.",
-            "",
-            "servers:",
-        ];
-        foreach (var dependency in plan.Dependencies.Where(dependency => dependency is { Program: null, Stub: null }))
-        {
-            var address = plan.GetServers(dependency).FirstOrDefault() is { } server
-                ? $"{server.Host}:{server.Port}"
-                : "localhost:PORT";
-            lines.Add($"  # {SettingEntry.Quote(dependency.Name)}: {address}");
-        }
-
-        lines.AddRange(["", "stubs:"]);
-        foreach (var dependency in plan.Dependencies.Where(dependency => dependency.Stub is not null))
-        {
-            lines.AddRange([$"  {SettingEntry.Quote(dependency.Name)}:", "    - { request: '*', status: 200, body: '{}' }"]);
-        }
-
-        lines.AddRange(["", "programs:"]);
-        foreach (var program in plan.Programs)
-        {
-            lines.Add($"  {SettingEntry.Quote(program.Name)}:");
-            lines.AddRange(program.MissingKeys.Select(key => $"    {SettingEntry.Quote(key)}: '' # Set the local value."));
-        }
-
-        return string.Join('\n', lines) + "\n";
     }
 
     /// <summary>

@@ -21,9 +21,21 @@ internal static partial class ProofSettingsReader
     public static ProofSettings Read(string text)
     {
         var root = ParseSingleDocument(ProofSettings.FileName, text);
-        ValidateKeys(root, "the file", "environment", "servers", "stubs", "settings", "programs", "exclude");
-        var environment = GetOptionalString(root, "environment") ?? new ProofSettings().Environment;
-        if (!EnvironmentName.IsMatch(environment))
+        ValidateKeys(
+            root,
+            "the file",
+            "environment",
+            "servers",
+            "stubs",
+            "settings",
+            "programs",
+            "exclude",
+            "signIn",
+            "headers",
+            "parameters"
+        );
+        var environment = GetOptionalString(root, "environment");
+        if (environment is not null && !EnvironmentName.IsMatch(environment))
         {
             throw CreateInvalidValueError(root!["environment"]!, "environment", "a name such as Development");
         }
@@ -41,13 +53,31 @@ internal static partial class ProofSettingsReader
             Stubs = stubs.ToImmutableDictionary(entry => entry.Key, ParseStub),
             Settings = ParseValues(root, "settings"),
             Programs = programs.ToImmutableDictionary(entry => entry.Key, entry => ParseValues(root!["programs"], entry.Key)),
+            SignIn = root?["signIn"] is { } signIn ? ParseUser(signIn) : null,
+            Headers = ParseValues(root, "headers"),
+            Parameters = ParseValues(root, "parameters"),
             Excluded = excluded,
             UsedNames =
             [
                 .. servers.Concat(stubs).Concat(programs).Select(entry => (entry.Key, entry.KeyPosition)),
+                .. from entry in GetMappingEntries(root, "settings").Concat(programs.SelectMany(program => program.Value.Entries))
+                from name in RelayPlaceholder.FindNames(entry.Value.Text ?? "")
+                where name != RelayPlaceholder.Issuer || root!["signIn"] is null
+                select (name, entry.Value.At),
                 .. excluded.Select(name => (name, root!["exclude"]!.At)),
             ],
         };
+    }
+
+    private static TestUser ParseUser(YamlNode node)
+    {
+        ValidateKeys(node, "'signIn'", "audience", "roles", "scopes", "claims");
+        return new(
+            GetStrings(node, "audience"),
+            GetStrings(node, "roles"),
+            GetStrings(node, "scopes"),
+            ParseValues(node, "claims")
+        );
     }
 
     private static DnsEndPoint? ParseServer(YamlEntry entry)

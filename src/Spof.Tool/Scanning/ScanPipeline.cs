@@ -37,6 +37,34 @@ internal static class ScanPipeline
         return Analyze(system, request, budget, cancellationToken);
     }
 
+    /// <summary>
+    /// Reads and links the inputs, without an analysis. If the deployment leaves out a program and the request names no target,
+    /// the code is linked alone.
+    /// </summary>
+    public static Task<SystemModel> LinkAllProgramsAsync(
+        ScanRequest request,
+        IProgress<CodeProgress>? progress,
+        CancellationToken cancellationToken
+    )
+    {
+        return ReadAndLinkAsync(
+            request,
+            request.CreateBudget(),
+            progress,
+            LinkAllPrograms,
+            linked => linked,
+            null,
+            cancellationToken
+        );
+
+        SystemModel LinkAllPrograms(CodeModel code, ManifestModel manifests, LinkOptions options)
+        {
+            var system = Link(code, manifests, options);
+            var isComplete = !system.UnjoinedPrograms.Any() && system.AnalyzedTargets.Any(target => !target.Programs.IsEmpty);
+            return isComplete || request.Target is not null ? system : Link(code, new(), options);
+        }
+    }
+
     /// <summary>Repeats a scan as if some packages were missing. It does not repeat the restore.</summary>
     public static Task<Assessment> RunWithoutPackagesAsync(
         ScanRequest request,

@@ -17,6 +17,12 @@ public sealed class RealServerTests
 
         queue.ConnectionShutdownAsync += (_, _) => { Environment.Exit(0); return Task.CompletedTask; };
         var app = builder.Build();
+        if (app.Environment.IsDevelopment())
+        {
+            // This must not refute the claim that production starts without the database.
+            await db.CreateCommand("SELECT 1").ExecuteScalarAsync();
+        }
+
         app.MapGet("/orders", () => db.CreateCommand("SELECT 1").ExecuteScalarAsync());
         app.MapGet("/banner", async () =>
         {
@@ -86,6 +92,9 @@ public sealed class RealServerTests
         var (_, result) = await shop.ProveAsync();
 
         Assert.Equal("fails confirmed", GetVerdicts(result, "GET /orders", "db"));
+        Assert.Equal("fails confirmed", GetVerdicts(result, "GET /orders", "db", "shortOutage"));
+        Assert.Equal("works confirmed", GetVerdicts(result, "startup", "db"));
+        Assert.Equal("fails confirmed", GetVerdicts(result, "startup", "cache"));
         Assert.Equal("works confirmed", GetVerdicts(result, "GET /banner", "db"));
         Assert.Equal("works confirmed", GetVerdicts(result, "GET /banner", "cache"));
         Assert.Equal("works confirmed", GetVerdicts(result, "process", "cache"));

@@ -24,6 +24,8 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Equal("unknown observed", GetVerdicts(result, "GET /filtered", Rates));
         Assert.Equal("fails notTested", GetVerdicts(result, "GET /cached", Rates));
         Assert.Equal("fails notTested", GetVerdicts(result, "POST /price", Rates));
+        Assert.Equal("fails confirmed", GetVerdicts(result, "GET /price", Rates, "shortOutage"));
+        Assert.Equal("works confirmed", GetVerdicts(result, "startup", Rates));
         Assert.Equal(1, code);
 
         Assert.Matches($"GET /filtered +may need {Rates}", before.Out);

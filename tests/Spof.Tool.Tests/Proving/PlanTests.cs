@@ -1,8 +1,6 @@
 using Spof.Proving.Planning;
 using Spof.Proving.Requests;
 using Spof.Proving.Running;
-using Spof.Tool.Proving;
-using Spof.Tool.Scanning;
 using Spof.Tool.Tests.Joins;
 
 namespace Spof.Tool.Tests.Proving;
@@ -12,6 +10,8 @@ namespace Spof.Tool.Tests.Proving;
 public sealed class PlanTests : IDisposable
 {
     private const string Password = "not-a-real-password";
+
+    private static readonly System.Net.IPEndPoint Relay = new(System.Net.IPAddress.Loopback, 7);
 
     private readonly ProofFolder _folder = new(
         """
@@ -72,6 +72,7 @@ public sealed class PlanTests : IDisposable
         """{ "profiles": { "a": { "commandName": "Project", "environmentVariables": { "ConnectionStrings__Orders": "Host=db.invalid" } } } }"""
     )]
     [InlineData(".spof/prove.yml", "servers: { db: 'db.invalid:5432' }")]
+    [InlineData(".spof/prove.yml", "settings: { 'ConnectionStrings:Orders': 'Host=db.invalid;Port={{db.port}}' }")]
     [InlineData(".spof/prove.yml", "settings: { 'ConnectionStrings:Orders': 'Host=db.invalid' }")]
     public async Task An_address_that_is_not_loopback_is_refused(string path, string text)
     {
@@ -125,6 +126,8 @@ public sealed class PlanTests : IDisposable
     [Theory]
     [InlineData("allow: [db.invalid]", "prove.yml:1: unknown key 'allow'")]
     [InlineData("\nservers: { other: 'localhost:1' }", "prove.yml:2: there is no component 'other'")]
+    [InlineData("\nsettings: { A: '{{other.port}}' }", "prove.yml:2: there is no component 'other'")]
+    [InlineData("signIn: { role: admin }", "prove.yml:1: unknown key 'role'")]
     [InlineData("servers: { db: localhost }", "must be an address such as localhost:5432")]
     [InlineData("environment: ../../other", "must be a name such as Development")]
     [InlineData("settings: { A: '${SPOF_TEST_UNSET}' }", "the environment variable SPOF_TEST_UNSET is not set")]
@@ -152,17 +155,161 @@ public sealed class PlanTests : IDisposable
     {
         var program = Assert.Single((await CreatePlanAsync()).Programs);
 
-        var (_, value) = Assert.Single(Assert.Single(program.Connections).CreateSettings(new(System.Net.IPAddress.Loopback, 7)));
+        var (_, value) = Assert.Single(Assert.Single(program.Connections).CreateSettings(Relay));
 
         Assert.Equal($"host=localhost;port=7;password={Password};Command Timeout=3", value);
     }
 
     [Fact]
-    public async Task Without_a_request_file_only_GET_routes_without_parameters_are_called()
+    public async Task Without_a_request_file_only_GET_routes_are_called()
     {
         var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
 
-        Assert.Equal(["GET /orders"], requests.Select(request => request.RouteName));
+        Assert.Equal(["GET /orders", "GET /orders/{id}"], requests.Select(request => request.RouteName));
+    }
+
+    [Fact]
+    public async Task The_path_of_the_liveness_probe_is_called_even_if_the_scan_found_no_route()
+    {
+        ReplaceInFile(
+            "deploy/shop.yaml",
+            "image: shop:1",
+            "image: shop:1\n          livenessProbe: { httpGet: { path: /ping, port: 80 } }"
+        );
+
+        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+
+        Assert.Equal("GET /ping", Assert.Single(requests, request => request.Probe == Spof.Model.ProbeKind.Liveness).RouteName);
+    }
+
+    [Fact]
+    public async Task A_project_that_two_workloads_run_is_listed_once()
+    {
+        var deployment = File.ReadAllText(_folder["deploy/shop.yaml"]).Split("---")[0];
+        _folder.Add("deploy/other.yaml", deployment.Replace("{ name: shop }", "{ name: shop, namespace: other }"));
+
+        await _folder.RunAsync("prove", "init");
+
+        Assert.Single((await RunUntilErrorAsync()).Split('\n'), line => line.StartsWith("  run ", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_program_runs_even_if_no_workload_is_linked_to_it()
+    {
+        ReplaceInFile("deploy/shop.yaml", "shop", "website");
+        new SmallSystem()
+            .AddProgram("stock", "", """app.MapGet("/", () => new HttpClient().GetStringAsync("http://Shop/orders"));""")
+            .Deploy("stock", 1)
+            .WriteTo((path, text) => _folder.Add(path.Replace("k8s/", "deploy/"), text));
+
+        Assert.Contains((await CreatePlanAsync()).Programs, program => program.Project.AssemblyName == "Shop");
+    }
+
+    [Theory]
+    [InlineData("""{ "Db": { "Host": "localhost", "Port": 5432 } }""", "", "Db:Host=127.0.0.1 Db:Port=7")]
+    [InlineData("""{ "PG_HOST": "localhost", "PG_PORT": 1 }""", "servers: { db: 'localhost:1' }", "PG_HOST=127.0.0.1 PG_PORT=7")]
+    [InlineData("""{ "Db": { "Host": "localhost" } }""", "", "Db:Host=127.0.0.1")]
+    [InlineData("""{ "Db": { "Host": "localhost" }, "Mail": { "Host": "localhost" } }""", "", "")]
+    [InlineData("""{ "Mail": { "Host": "localhost", "Port": 25 } }""", "", "")]
+    public async Task The_settings_from_which_the_code_builds_an_address_are_redirected(
+        string local,
+        string settings,
+        string expected
+    )
+    {
+        BuildConnectionStringInCode();
+        _folder.Add("Shop/appsettings.json", local).Add(".spof/prove.yml", settings);
+
+        Assert.Equal(expected, string.Join(' ', await GetRedirectedSettingsAsync()));
+    }
+
+    [Fact]
+    public async Task Each_setting_with_the_address_of_a_server_is_redirected()
+    {
+        _folder.Add(
+            "Shop/appsettings.Development.json",
+            """{ "Admin": "Host=localhost;Port=1", "Other": "Host=localhost;Port=2" }"""
+        );
+
+        var keys = (await GetRedirectedSettingsAsync()).Select(setting => setting.Split('=')[0]);
+
+        Assert.Equal(["ConnectionStrings:Orders", "Admin"], keys);
+    }
+
+    [Fact]
+    public async Task A_placeholder_leads_to_a_server_that_the_scan_did_not_find()
+    {
+        _folder.Add(
+            ".spof/prove.yml",
+            "servers: { ledger: 'localhost:2' }\nsettings: { Ledger: 'at {{ledger.host}} {{ledger.port}}' }"
+        );
+
+        var connection = Assert.Single((await CreatePlanAsync()).Programs[0].Connections, c => c.PlaceholderName == "ledger");
+
+        Assert.Equal(2, connection.Server!.Port);
+        Assert.Equal("127.0.0.1 7 {{db}}", RelayPlaceholder.Replace("{{ledger.host}} {{ledger.port}} {{db}}", "ledger", Relay));
+    }
+
+    [Fact]
+    public async Task The_first_launch_profile_of_the_file_gives_the_environment()
+    {
+        const string Profiles = """
+            { "profiles": {
+              "z": { "commandName": "Project", "environmentVariables": { "ASPNETCORE_ENVIRONMENT": "Local" } },
+              "a": { "commandName": "Project", "environmentVariables": { "ASPNETCORE_ENVIRONMENT": "Staging" } } } }
+            """;
+        _folder.Add("Shop/Properties/launchSettings.json", Profiles);
+
+        Assert.Equal("Local", (await CreatePlanAsync()).Programs[0].Configuration.Environment);
+    }
+
+    [Theory]
+    [InlineData(
+        "Unhandled exception. System.Exception: No database 'shop'",
+        "crashed with \"System.Exception: No database 'shop'\""
+    )]
+    [InlineData(
+        $"Unhandled exception. System.Exception: Rejected {Password}.",
+        "crashed with \"System.Exception: Rejected ***.\""
+    )]
+    [InlineData(
+        "Unhandled exception. A.OuterException: a\n ---> InnerException: b",
+        "crashed with \"A.OuterException: a\" because of \"InnerException: b\""
+    )]
+    [InlineData(
+        "[FTL] Stopped\nSystem.IO.IOException: Disk full\n   at Main()",
+        "exited with code 1 after \"System.IO.IOException: Disk full\""
+    )]
+    [InlineData("", "exited with code 1")]
+    public async Task A_failed_start_shows_its_message_without_secrets(string lines, string expected)
+    {
+        var output = new Spof.Proving.Programs.ProgramOutput((await CreatePlanAsync()).Programs[0].Configuration);
+
+        Array.ForEach(lines.Split('\n'), line => output.Read(line, isError: true));
+
+        Assert.Equal(expected, output.DescribeExit(exitCode: 1));
+    }
+
+    [Theory]
+    [InlineData("return id;", "/orders/42")]
+    [InlineData("db.Remove(id); db.SaveChanges(); return id;", "/orders/1")]
+    public async Task A_GET_route_that_writes_gets_no_ID_of_stored_data(string body, string expected)
+    {
+        using var folder = new ProofFolder(
+            $$"""
+            builder.Services.AddNpgsql<Db>("Host=localhost");
+            var app = builder.Build();
+            app.MapGet("/orders/{id}", (int id, Db db) => { {{body}} });
+            app.Run();
+            class Db(Microsoft.EntityFrameworkCore.DbContextOptions<Db> options) : Microsoft.EntityFrameworkCore.DbContext(options);
+            """,
+            "Npgsql.EntityFrameworkCore.PostgreSQL/10.0.3"
+        );
+        var request = Assert.Single(RequestPlanner.CreateRequests((await folder.CreatePlanAsync()).Programs, []));
+        var values = new ParameterValues(new Dictionary<string, string>(), []);
+        values.AddResponse(new("GET", "/orders"), """[{ "id": 42 }]""");
+
+        Assert.Equal(expected, new RequestCandidates(request, operation: null, values).GetNext()!.Target);
     }
 
     [Fact]
@@ -185,8 +332,8 @@ public sealed class PlanTests : IDisposable
         var text = File.ReadAllText(_folder[".spof/requests.http"]);
         Assert.Contains("# @skip\nPOST {{shop}}/orders?api-version={{api-version}}\n", text, StringComparison.Ordinal);
         Assert.Contains("\"id\": \"{{$guid}}\"", text, StringComparison.Ordinal);
-        Assert.Contains("# @skip\nGET {{shop}}/orders/{{id}}\n", text, StringComparison.Ordinal);
-        Assert.Contains("1 request, repeatedly; 0 may change data", await RunUntilErrorAsync(), StringComparison.Ordinal);
+        Assert.DoesNotContain("GET {{shop}}", text, StringComparison.Ordinal);
+        Assert.Contains("2 requests, repeatedly; 0 may change data", await RunUntilErrorAsync(), StringComparison.Ordinal);
         Assert.StartsWith("Kept .spof/prove.yml", second.Out, StringComparison.Ordinal);
     }
 
@@ -261,7 +408,11 @@ public sealed class PlanTests : IDisposable
             .Add(".spof/prove.yml", "servers: { db: 'localhost:1', api.stripe.com: 'localhost:2' }");
 
         Assert.Matches(@"^Rates:Url=http://(localhost|127\.0\.0\.1):7$", Assert.Single(await GetRedirectedSettingsAsync()));
-        Assert.Contains("shop has no local address for db", await RunUntilErrorAsync(), StringComparison.Ordinal);
+        Assert.Contains(
+            "db: 'ConnectionStrings:Orders' has no local address",
+            await RunUntilErrorAsync(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -315,20 +466,19 @@ public sealed class PlanTests : IDisposable
         [
             .. (await CreatePlanAsync())
                 .Programs.Single(program => program.Name == "shop")
-                .Connections.SelectMany(connection => connection.CreateSettings(new(System.Net.IPAddress.Loopback, 7)))
+                .Connections.SelectMany(connection => connection.CreateSettings(Relay))
                 .Select(setting => $"{setting.Key}={setting.Value}"),
         ];
 
-    private async Task<ProofPlan> CreatePlanAsync()
-    {
-        var request = new ScanRequest
-        {
-            Folder = _folder.Root,
-            Root = _folder.Root,
-            Settings = Spof.Model.SpofSettings.Default,
-        };
-        var assessment = await ScanPipeline.RunAsync(request, progress: null, TestContext.Current.CancellationToken);
-        var files = new ProofFiles(request);
-        return ProofPlanner.CreatePlan(assessment.System, files.Root, files.ReadSettings(), allowedHosts: []);
-    }
+    private Task<ProofPlan> CreatePlanAsync() => _folder.CreatePlanAsync();
+
+    private void ReplaceInFile(string path, string text, string replacement) =>
+        _folder.Add(path, File.ReadAllText(_folder[path]).Replace(text, replacement, StringComparison.Ordinal));
+
+    private void BuildConnectionStringInCode() =>
+        ReplaceInFile(
+            "Shop/Program.cs",
+            """builder.Configuration.GetConnectionString("Orders")""",
+            """string.Join(';', builder.Configuration.AsEnumerable().Select(part => part.Value))"""
+        );
 }

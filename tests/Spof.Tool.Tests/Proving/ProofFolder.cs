@@ -1,4 +1,7 @@
 using System.Text.Json.Nodes;
+using Spof.Proving.Planning;
+using Spof.Tool.Proving;
+using Spof.Tool.Scanning;
 using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Proving;
@@ -59,6 +62,19 @@ public class ProofFolder : IDisposable
     public Task<(int Code, string Out, string Error)> RunAsync(params string[] args) =>
         ShopFixture.RunAsync([.. args, "--path", Root]);
 
+    internal async Task<ProofPlan> CreatePlanAsync()
+    {
+        var request = new ScanRequest
+        {
+            Folder = Root,
+            Root = Root,
+            Settings = Spof.Model.SpofSettings.Default,
+        };
+        var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
+        var files = new ProofFiles(request);
+        return ProofPlanner.CreatePlan(system, files.Root, files.ReadSettings(), allowedHosts: []);
+    }
+
     /// <summary>Tests the program, which must be built, and returns the exit code and the JSON result.</summary>
     public async Task<(int Code, JsonNode Result)> ProveAsync(params string[] args)
     {
@@ -76,13 +92,14 @@ public class ProofFolder : IDisposable
         return (code, JsonNode.Parse(output)!);
     }
 
-    /// <summary>Returns the distinct verdicts of the claims about a subject.</summary>
-    public static string GetVerdicts(JsonNode result, string subject, string dependency) =>
+    /// <summary>Returns the distinct verdicts of the claims about a subject, in one phase or in all but the short outage.</summary>
+    public static string GetVerdicts(JsonNode result, string subject, string dependency, string? phase = null) =>
         string.Join(
             ", ",
             result["claims"]!
                 .AsArray()
                 .Where(claim => $"{claim!["subject"]}" == subject && $"{claim["dependency"]}" == dependency)
+                .Where(claim => phase is null ? $"{claim!["phase"]}" != "shortOutage" : $"{claim!["phase"]}" == phase)
                 .Select(claim => $"{claim!["prediction"]} {claim["verdict"]}")
                 .Distinct()
         );

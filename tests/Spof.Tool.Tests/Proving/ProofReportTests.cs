@@ -75,6 +75,56 @@ public sealed class ProofReportTests
         Assert.StartsWith(Expected, Format(new([.. traces], [], [])), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, 0, "1 route failed during a 3 s outage.")]
+    [InlineData(false, 1, "1 route failed during a 3 s outage.")]
+    [InlineData(true, 0, "No route failed during a 3 s outage.")]
+    [InlineData(true, 1, "1 route failed during a 3 s outage in the last run; now none does.")]
+    public void A_short_outage_is_compared_with_the_last_run(bool works, int earlierFailures, string expected)
+    {
+        var claim = Confirmed with { Phase = ProofPhase.ShortOutage, Outcome = works ? Success : Failure };
+        var result = new ProofResult([], [claim], []);
+        result = result with { EarlierShortOutageFailures = result.EarlierShortOutageFailures.Add("db", earlierFailures) };
+
+        Assert.StartsWith($"Without db:\n  {expected}\n", Format(result), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_summary_has_the_process_the_liveness_path_and_the_start()
+    {
+        Claim[] claims =
+        [
+            Confirmed with
+            {
+                Subject = Claim.ProcessSubject,
+                Phase = ProofPhase.Recovery,
+            },
+            Confirmed with
+            {
+                Subject = "GET /alive",
+                Probe = ProbeKind.Liveness,
+                Outcome = Failure,
+            },
+            Confirmed with
+            {
+                Subject = "GET /ready",
+                Probe = ProbeKind.Health,
+            },
+            Confirmed with
+            {
+                Subject = Claim.StartupSubject,
+                Phase = ProofPhase.RefusedAtStartup,
+                Outcome = Failure with { HasExited = true },
+            },
+        ];
+
+        Assert.StartsWith(
+            "Without db:\n  shop stayed alive. Its liveness path /alive failed (500). A new instance could not start.\n",
+            Format(new([], [.. claims], [])),
+            StringComparison.Ordinal
+        );
+    }
+
     [Fact]
     public void A_JUnit_case_fails_only_if_something_fails_that_should_work()
     {

@@ -34,6 +34,29 @@ public sealed class ProofRuleTests
         Assert.Equal(expected, ClaimEvaluator.EvaluateRequest(claim, isDependent: true, [.. outcomes], isMachineBusy).Verdict);
     }
 
+    [Theory]
+    [InlineData(OutcomeKind.Succeeded, 404, ProofPhase.Refused, 3, ClaimVerdict.NotTested)]
+    [InlineData(OutcomeKind.Succeeded, 404, ProofPhase.ShortOutage, 0, ClaimVerdict.NotTested)]
+    [InlineData(OutcomeKind.Succeeded, 404, ProofPhase.ShortOutage, 3, ClaimVerdict.Refuted)]
+    [InlineData(OutcomeKind.Failed, 429, ProofPhase.Refused, 0, ClaimVerdict.NotTested)]
+    [InlineData(OutcomeKind.Failed, 500, ProofPhase.Refused, 0, ClaimVerdict.Confirmed)]
+    public void An_unchanged_error_or_a_rate_limit_decides_nothing(
+        OutcomeKind kind,
+        int status,
+        ProofPhase phase,
+        int seconds,
+        ClaimVerdict expected
+    )
+    {
+        var claim = new Claim("db", "shop", "GET /", phase, Prediction.Fails) { Calls = CallFrequency.Always };
+        var outcome = new Outcome(kind, "", seconds) { Status = status };
+
+        Assert.Equal(
+            expected,
+            ClaimEvaluator.EvaluateRequest(claim, isDependent: true, [outcome, outcome], isMachineBusy: false).Verdict
+        );
+    }
+
     [Fact]
     public void A_request_that_was_not_sent_confirms_nothing()
     {

@@ -1,8 +1,4 @@
-using Spof.Model;
-using Spof.Proving.Planning;
 using Spof.Proving.Running;
-using Spof.Tool.Proving;
-using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Tests.Proving;
 
@@ -24,15 +20,7 @@ public sealed class RefutedClaimTests
             """,
             "StackExchange.Redis/3.4.35"
         );
-        var request = new ScanRequest
-        {
-            Folder = folder.Root,
-            Root = folder.Root,
-            Settings = SpofSettings.Default,
-        };
-        var files = new ProofFiles(request);
-        var assessment = await ScanPipeline.RunAsync(request, null, TestContext.Current.CancellationToken);
-        var plan = ProofPlanner.CreatePlan(assessment.System, files.Root, files.ReadSettings(), []);
+        var plan = await folder.CreatePlanAsync();
 
         var (prediction, _) = new ScanPredictions(plan, plan.Dependencies.Single()).PredictStartup(plan.Programs[0]);
 

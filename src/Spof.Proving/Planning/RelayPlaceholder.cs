@@ -1,0 +1,29 @@
+using System.Net;
+using System.Text.RegularExpressions;
+
+namespace Spof.Proving.Planning;
+
+/// <summary>Reads and replaces <c>{{NAME}}</c>, <c>{{NAME.host}}</c> and <c>{{NAME.port}}</c> in the settings of <c>prove.yml</c>.</summary>
+internal static partial class RelayPlaceholder
+{
+    /// <summary>The name that stands for the URL of the test issuer.</summary>
+    public const string Issuer = "issuer";
+
+    [GeneratedRegex(@"\{\{\s*(?<name>[^{}]+?)(\.(?<part>host|port))?\s*\}\}")]
+    private static partial Regex Pattern { get; }
+
+    /// <summary>Returns the names in the placeholders of a value.</summary>
+    public static IEnumerable<string> FindNames(string value) =>
+        Pattern.Matches(value).Select(match => match.Groups["name"].Value);
+
+    /// <summary>Replaces the placeholders of one name.</summary>
+    public static string Replace(string value, string name, IPEndPoint relay) =>
+        Pattern.Replace(value, match => match.Groups["part"].Value switch
+            {
+                _ when match.Groups["name"].Value != name => match.Value,
+                "host" => $"{relay.Address}",
+                "port" => $"{relay.Port}",
+                _ when name == Issuer => AddressRewriter.RewriteAsAuthority(value: null, relay),
+                _ => $"{relay}",
+            });
+}

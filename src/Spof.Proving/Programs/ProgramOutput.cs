@@ -1,0 +1,110 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Spof.Proving.Planning;
+using Spof.Shared;
+
+namespace Spof.Proving.Programs;
+
+/// <summary>Reads the output of one process. It keeps only the lines that tell where it listens and connects, and why it ended.</summary>
+internal sealed partial class ProgramOutput(LocalConfiguration configuration)
+{
+    private const string UnhandledExceptionPrefix = "Unhandled exception. ";
+    private const string InnerExceptionPrefix = " ---> ";
+    private const int MaxMessageLength = 300;
+
+    private readonly Lock _lock = new();
+    private ImmutableHashSet<IPEndPoint> _destinations = [];
+    private string? _refusedAddress;
+    private string? _unhandledException;
+    private string? _innerException;
+    private string? _lastException;
+    private string? _firstError;
+    private int? _firstPort;
+    private bool _isServerReady;
+
+    /// <summary>Gets the first port on which the program listens; null until its web server has started.</summary>
+    public int? Port
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _isServerReady ? _firstPort : null;
+            }
+        }
+    }
+
+    /// <summary>Gets the endpoints to which the program has connected.</summary>
+    public ImmutableHashSet<IPEndPoint> Destinations => Volatile.Read(ref _destinations);
+
+    [GeneratedRegex(@"\b\w+(\.\w+)*Exception( \([^)]*\))?: .*", RegexOptions.NonBacktracking)]
+    private static partial Regex ExceptionLine { get; }
+
+    /// <summary>Reads a line of standard output or standard error.</summary>
+    public void Read(string line, bool isError)
+    {
+        lock (_lock)
+        {
+            if (isError && line.StartsWith(GuardProtocol.StoppedPrefix, StringComparison.Ordinal))
+            {
+                _refusedAddress = line[GuardProtocol.StoppedPrefix.Length..];
+            }
+            else if (isError && line.StartsWith(GuardProtocol.ListeningPrefix, StringComparison.Ordinal))
+            {
+                _firstPort ??= ushort.TryParse(line[GuardProtocol.ListeningPrefix.Length..], out var port) ? port : null;
+            }
+            else if (isError && line.StartsWith(GuardProtocol.ConnectingPrefix, StringComparison.Ordinal))
+            {
+                var isValid = IPEndPoint.TryParse(line[GuardProtocol.ConnectingPrefix.Length..], out var destination);
+                _destinations = isValid ? _destinations.Add(destination!) : _destinations;
+            }
+            else if (isError && line == GuardProtocol.ServerReady)
+            {
+                _isServerReady = true;
+            }
+            else if (isError && line.StartsWith(UnhandledExceptionPrefix, StringComparison.Ordinal))
+            {
+                _unhandledException ??= line[UnhandledExceptionPrefix.Length..];
+            }
+            else if (
+                isError
+                && _unhandledException is not null
+                && line.StartsWith(InnerExceptionPrefix, StringComparison.Ordinal)
+            )
+            {
+                _innerException ??= line[InnerExceptionPrefix.Length..];
+            }
+            else if (ExceptionLine.Match(line) is { Success: true } exception)
+            {
+                _lastException = exception.Value;
+            }
+            else if (isError && !string.IsNullOrWhiteSpace(line))
+            {
+                _firstError ??= line;
+            }
+        }
+    }
+
+    /// <summary>Describes the end of the process, with the message of its last exception, but without secrets.</summary>
+    public string DescribeExit(int exitCode)
+    {
+        lock (_lock)
+        {
+            if (_refusedAddress is not null)
+            {
+                return $"was stopped before it connected to {TextRedactor.Redact(_refusedAddress)}, which is not loopback";
+            }
+
+            if (_unhandledException is not null)
+            {
+                var cause = _innerException is null ? "" : $" because of {Format(_innerException)}";
+                return $"crashed with {Format(_unhandledException)}{cause}";
+            }
+
+            var reason = _lastException ?? _firstError;
+            return reason is null ? $"exited with code {exitCode}" : $"exited with code {exitCode} after {Format(reason)}";
+        }
+    }
+
+    private string Format(string message) => $"\"{SafeText.MakeSafe(configuration.Redact(message.Trim()), MaxMessageLength)}\"";
+}

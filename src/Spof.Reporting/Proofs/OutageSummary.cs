@@ -1,0 +1,104 @@
+namespace Spof.Reporting;
+
+/// <summary>States in sentences what the outages of one dependency did to the routes, processes and probes.</summary>
+internal static class OutageSummary
+{
+    /// <summary>Returns the sentences; none if nothing was measured.</summary>
+    /// <param name="claims">The claims about the dependency.</param>
+    /// <param name="earlierFailures">The number of these routes that failed during a short outage in the previous run.</param>
+    public static List<string> Describe(IEnumerable<Claim> claims, int earlierFailures)
+    {
+        var measured = claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToList();
+        var routes = measured.FindAll(claim => claim.Probe == ProbeKind.None);
+        string?[] sentences =
+        [
+            DescribeLongOutage(routes),
+            DescribeShortOutage(routes.FindAll(claim => claim.Phase == ProofPhase.ShortOutage), earlierFailures),
+            .. measured.GroupBy(claim => claim.Program).Select(DescribeProgram),
+        ];
+        return [.. sentences.OfType<string>()];
+    }
+
+    private static int CountRoutes(IEnumerable<Claim> claims) =>
+        claims.DistinctBy(claim => (claim.Program, claim.Subject)).Count();
+
+    private static int CountFailures(IEnumerable<Claim> claims) => CountRoutes(claims.Where(claim => !claim.Outcome!.IsSuccess));
+
+    private static string FormatRoutes(int count) => Phrases.FormatCount(count, "route", "routes");
+
+    private static string? DescribeLongOutage(List<Claim> routes)
+    {
+        var refused = routes.FindAll(claim => claim.Phase == ProofPhase.Refused);
+        if (refused.Count == 0)
+        {
+            return null;
+        }
+
+        var text = $"{CountFailures(refused)} of {FormatRoutes(CountRoutes(refused))} failed while it refused connections.";
+        var hanging = CountRoutes(
+            routes.Where(claim => claim is { Phase: ProofPhase.Silent, Outcome.Kind: OutcomeKind.NoResponse })
+        );
+        return hanging == 0 ? text : $"{text} {hanging} did not answer while it was silent.";
+    }
+
+    private static string? DescribeShortOutage(List<Claim> claims, int earlierFailures)
+    {
+        var outage = $"during a {ProofPhase.ShortOutage.Describe()}";
+        var failures = CountFailures(claims);
+        var now = failures switch
+        {
+            0 => "none does",
+            1 => "1 does",
+            _ => $"{failures} do",
+        };
+        return claims switch
+        {
+            [] => null,
+            _ when earlierFailures > 0 && earlierFailures != failures =>
+                $"{FormatRoutes(earlierFailures)} failed {outage} in the last run; now {now}.",
+            _ when failures == 0 => $"No route failed {outage}.",
+            _ => $"{FormatRoutes(failures)} failed {outage}.",
+        };
+    }
+
+    private static string? DescribeProgram(IGrouping<string, Claim> claims)
+    {
+        if (claims.FirstOrDefault(claim => claim.Subject == Claim.ProcessSubject)?.Outcome is not { } process)
+        {
+            return null;
+        }
+
+        var startup = claims
+            .FirstOrDefault(claim => claim is { Subject: Claim.StartupSubject, Phase: ProofPhase.RefusedAtStartup })
+            ?.Outcome;
+        string?[] sentences =
+        [
+            process.HasExited ? $"{claims.Key} {process.Description}." : $"{claims.Key} stayed alive.",
+            .. DescribeProbes(claims),
+            startup switch
+            {
+                null => null,
+                { HasExited: true } => "A new instance could not start.",
+                _ => $"A new instance {startup.Description}.",
+            },
+        ];
+        return string.Join(' ', sentences.OfType<string>());
+    }
+
+    private static IEnumerable<string> DescribeProbes(IEnumerable<Claim> claims)
+    {
+        var running = claims
+            .Where(claim => claim.Phase is ProofPhase.Refused or ProofPhase.Silent)
+            .ToLookup(claim => claim.Probe);
+        var (probes, noun) = running.Contains(ProbeKind.Liveness)
+            ? (running[ProbeKind.Liveness], "liveness path")
+            : (running[ProbeKind.Health], "health check");
+        foreach (var probe in probes.GroupBy(claim => claim.Subject.Split(' ', 2)[^1]))
+        {
+            var failure = probe.OrderBy(claim => claim.Phase).FirstOrDefault(claim => !claim.Outcome!.IsSuccess);
+            yield return failure is null
+                ? $"Its {noun} {probe.Key} answered."
+                : $"Its {noun} {probe.Key} failed ({failure.Outcome!.Description}).";
+        }
+    }
+}

@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using System.Text;
+using Spof.Tool.Scanning;
+
+namespace Spof.Tool.Proving;
+
+/// <summary>Keeps in the user's cache which routes failed during a short outage, so that the next run can show the effect of a fix.</summary>
+internal static class ShortOutageHistory
+{
+    /// <summary>Stores the outcomes of a run.</summary>
+    /// <returns>By dependency, the number of the tested routes that failed the last time; empty without a usable cache.</returns>
+    public static ImmutableDictionary<string, int> Update(ScanRequest request, ProofResult result)
+    {
+        var tested = result
+            .Claims.Where(claim => claim is { Phase: ProofPhase.ShortOutage, Verdict: not ClaimVerdict.NotTested })
+            .ToList();
+        if (tested.Count == 0 || CacheLocation.GetCacheFolder(request.Root) is not { } cache)
+        {
+            return [];
+        }
+
+        try
+        {
+            var path = Path.Join(Directory.CreateDirectory(cache).FullName, $"prove-{Hash(request.Folder)}");
+            var earlier = File.Exists(path) ? File.ReadAllLines(path) : [];
+            var failed = tested.Where(claim => !claim.Outcome!.IsSuccess);
+            File.WriteAllLines(path, earlier.Except(tested.Select(GetKey)).Union(failed.Select(GetKey)));
+            return tested.IntersectBy(earlier, GetKey).CountBy(claim => claim.Dependency).ToImmutableDictionary();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return [];
+        }
+    }
+
+    private static string GetKey(Claim claim) => Hash($"{claim.Dependency}\n{claim.Program}\n{claim.Subject}");
+
+    private static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..16];
+}
