@@ -24,6 +24,7 @@ internal static class ThirdPartyNotices
         Microsoft.Extensions.Configuration, Microsoft.Extensions.Configuration.Abstractions, Microsoft.Extensions.Configuration.FileExtensions,
         Microsoft.Extensions.Configuration.Json, Microsoft.Extensions.Configuration.UserSecrets, Microsoft.Extensions.FileProviders.Abstractions,
         Microsoft.Extensions.FileProviders.Physical, Microsoft.Extensions.FileSystemGlobbing, Microsoft.Extensions.Primitives,
+        Microsoft.IdentityModel.Abstractions, Microsoft.IdentityModel.JsonWebTokens, Microsoft.IdentityModel.Logging, Microsoft.IdentityModel.Tokens,
         Microsoft.OpenApi: MIT. © Microsoft Corporation. All rights reserved; Humanizer: MIT. Copyright © .NET Foundation and Contributors;
         DiffPlex: Apache-2.0. Matthew Manela; JsonPath.Net, Json.More: MIT. Greg Dennis;
         ICSharpCode.Decompiler: MIT. Copyright 2011-2026 AlphaSierraPapa;

@@ -43,7 +43,9 @@ internal sealed class TestIssuer : IDisposable
         _user = user;
         _name = authority.Replace(MetadataPath, "", StringComparison.OrdinalIgnoreCase);
         _origin = new Uri(authority).GetLeftPart(UriPartial.Authority);
+#pragma warning disable SPOF4004 // The tokens must become invalid when the run ends.
         _credentials = new(new RsaSecurityKey(_rsa) { KeyId = $"{Guid.NewGuid():N}" }, SecurityAlgorithms.RsaSha256);
+#pragma warning restore SPOF4004
         AccessToken = CreateToken(user.Audiences, nonce: null);
     }
 
@@ -116,16 +118,14 @@ internal sealed class TestIssuer : IDisposable
 
     private JsonObject CreateKeySet()
     {
-        var publicKey = JsonWebKeyConverter.ConvertFromRSASecurityKey(
-            new(_rsa.ExportParameters(includePrivateParameters: false))
-        );
+        var publicKey = _rsa.ExportParameters(includePrivateParameters: false);
         JsonNode key = new JsonObject
         {
-            ["kty"] = publicKey.Kty,
+            ["kty"] = JsonWebAlgorithmsKeyTypes.RSA,
             ["use"] = JsonWebKeyUseNames.Sig,
             ["kid"] = _credentials.Kid,
-            ["n"] = publicKey.N,
-            ["e"] = publicKey.E,
+            ["n"] = Base64UrlEncoder.Encode(publicKey.Modulus),
+            ["e"] = Base64UrlEncoder.Encode(publicKey.Exponent),
         };
         return new() { ["keys"] = new JsonArray(key) };
     }

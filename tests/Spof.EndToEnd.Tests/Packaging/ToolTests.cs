@@ -34,6 +34,10 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : IClass
         Microsoft.Extensions.FileSystemGlobbing.dll
         Microsoft.Extensions.Logging.Abstractions.dll
         Microsoft.Extensions.Primitives.dll
+        Microsoft.IdentityModel.Abstractions.dll
+        Microsoft.IdentityModel.JsonWebTokens.dll
+        Microsoft.IdentityModel.Logging.dll
+        Microsoft.IdentityModel.Tokens.dll
         Microsoft.NET.StringTools.dll
         Microsoft.OpenApi.dll
         Microsoft.VisualStudio.SolutionPersistence.dll
