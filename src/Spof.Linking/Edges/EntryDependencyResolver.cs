@@ -253,7 +253,7 @@ internal sealed class EntryDependencyResolver
     {
         if (IsOptionalAfterStartup(dependency))
         {
-            return dependency;
+            return dependency with { Phase = UsagePhases.Startup };
         }
 
         var strongest = calls.MaxBy(call => ToEdgeStrength(call.Level))!;

@@ -24,6 +24,9 @@ internal sealed class ConnectionPlanner(
     /// <summary>The keys that should hold the address of a dependency, but have no local one.</summary>
     private readonly Dictionary<PlannedDependency, string> _missingKeys = [];
 
+    /// <summary>The hosts in the code that no relay can replace.</summary>
+    private readonly List<(PlannedDependency Dependency, string Host)> _literalHosts = [];
+
     private LocalConfiguration Configuration => program.Configuration;
 
     /// <summary>Plans one relay for each name in a placeholder. It must be the first step; no other changes those settings.</summary>
@@ -100,7 +103,13 @@ internal sealed class ConnectionPlanner(
         var servers = dependencies.Where(dependency => dependency.NeedsServer && !IsTurnedOff(dependency)).ToList();
         foreach (var (key, port, provider) in ListRemainingAddresses())
         {
-            if (servers.FindAll(dependency => IsAddressOf(dependency, port, provider)) is [var only] && _redirected.Add(key))
+            var candidates = servers.FindAll(dependency => IsAddressOf(dependency, port, provider));
+            if (candidates.Count > 1)
+            {
+                candidates.RemoveAll(dependency => _literalHosts.Exists(literal => literal.Dependency == dependency));
+            }
+
+            if (candidates is [var only] && _redirected.Add(key))
             {
                 AddIfPlanned(PlanServerSetting(key, literal: null, only.Technology, only, timeouts: []));
             }
@@ -158,6 +167,18 @@ internal sealed class ConnectionPlanner(
         {
             RefuseIfRemote(endpoint.Host, $"its setting '{key}'");
         }
+
+        // An address in the code is often the default of a setting that has a local value. If not, the guard stops the program.
+        foreach (var (dependency, host) in _literalHosts)
+        {
+            var isReplaced = program.Connections.Exists(connection => connection.Dependency.Technology == dependency.Technology);
+            if (!isReplaced && !IsAllowed(host))
+            {
+                errors.Add(
+                    $"{program.Name} would connect to '{host}', from its code, which is not loopback. If it does not use that address here, set '{dependency.Name}' to none under 'servers' in {ProofSettings.FileName}; otherwise, add --allow {host}."
+                );
+            }
+        }
     }
 
     private void AddIfPlanned(PlannedConnection? connection)
@@ -192,14 +213,14 @@ internal sealed class ConnectionPlanner(
         [
             .. from setting in GetRemainingEndpoints().DistinctBy(setting => setting.Key)
             where Loopback.Contains(setting.Endpoint.Host)
-            let parsed = EndpointParser.Parse(Configuration.Find(setting.Key)!)
-            let isHostName = parsed.Form == AddressForm.Word
-            select (
-                setting.Key,
-                isHostName ? FindPort(setting.Key) : setting.Endpoint.Port,
-                isHostName ? (ConnectionProvider?)null : parsed.Provider
-            ),
+            select DescribeAddress(setting.Key, setting.Endpoint),
         ];
+
+    private (string Key, int? Port, ConnectionProvider? Provider) DescribeAddress(string key, EndpointAddress endpoint)
+    {
+        var parsed = EndpointParser.Parse(Configuration.Find(key)!);
+        return parsed.Form == AddressForm.Word ? (key, FindPort(key), null) : (key, endpoint.Port, parsed.Provider);
+    }
 
     private bool IsAddressOf(PlannedDependency dependency, int? port, ConnectionProvider? provider)
     {
@@ -305,7 +326,7 @@ internal sealed class ConnectionPlanner(
         var isLocal = Loopback.Contains(literal.Host);
         if (!server.IsWeb && !IsHttp(literal))
         {
-            RefuseIfRemote(literal.Host, "its code");
+            _literalHosts.Add((dependency, literal.Host));
             return null;
         }
 

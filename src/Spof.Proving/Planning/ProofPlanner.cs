@@ -164,8 +164,29 @@ internal sealed class ProofPlanner
 
     private PlannedDependency? FindDependency(PlannedProgram program, CodeDependency client, List<Dependency> calls)
     {
+        // An API that issues its own tokens has itself as its authority.
+        var local = FindLocalEndpoint(program, client);
+        if (local is not null && Loopback.Contains(local.Host) && program.HasAddress(local.Host, local.Port))
+        {
+            return GetDependency([program.ComponentId], client);
+        }
+
         var ids = calls.SelectMany(call => GetTargetsOfClient(call, client)).Select(GetServerId).Distinct().ToImmutableArray();
-        return ids.IsEmpty ? FindUnlinkedDependency(program, client) : GetDependency(ids, client);
+        return ids.IsEmpty
+            ? FindUnlinkedDependency(program, client)
+            : GetDependency(
+                ids,
+                client,
+                hasLocalServer: local is not null && client.Address.Key is not null && Loopback.Contains(local.Host)
+            );
+    }
+
+    private static ParsedEndpoint? FindLocalEndpoint(PlannedProgram program, CodeDependency client)
+    {
+        var value = client.Address.Key is { } key
+            ? program.Configuration.Find(key)
+            : client.Address.Endpoints.FirstOrDefault()?.ToString();
+        return EndpointParser.Parse(value ?? "").Endpoints is [var first, ..] ? first : null;
     }
 
     /// <summary>
@@ -178,10 +199,8 @@ internal sealed class ProofPlanner
         var isUsed =
             server == Server.OpenId
             || program.Project.Entries.Any(entry => entry.Needs.Any(need => need.Dependency == client.Id));
-        var key = client.Address.Key;
-        var value = key is null ? client.Address.Endpoints.FirstOrDefault()?.ToString() : program.Configuration.Find(key);
-        var endpoint = EndpointParser.Parse(value ?? "").Endpoints is [var first, ..] ? first : null;
-        if (!isUsed || (key ?? endpoint?.Host ?? server.Product) is not { } name)
+        var endpoint = FindLocalEndpoint(program, client);
+        if (!isUsed || (client.Address.Key ?? endpoint?.Host ?? server.Product) is not { } name)
         {
             return null;
         }
@@ -212,7 +231,7 @@ internal sealed class ProofPlanner
     /// <summary>Returns the program of a route, the broker of a queue, or else the component itself.</summary>
     private string GetServerId(string id) => _components.GetValueOrDefault(id)?.HostedBy ?? _services.GetOwnerId(id);
 
-    private PlannedDependency GetDependency(ImmutableArray<string> ids, CodeDependency? client)
+    private PlannedDependency GetDependency(ImmutableArray<string> ids, CodeDependency? client, bool hasLocalServer = false)
     {
         var main = ids.Select(id => _components[id])
             .OrderBy(component => component.Kind == ComponentKind.Coordination)
@@ -232,7 +251,7 @@ internal sealed class ProofPlanner
             candidate.ComponentId == main.Id || main.Projects.Contains(candidate.Project.Id)
         );
         return _dependencies[main.Name] = program is null
-            ? CreateDependency(main.Name, ids, server, main.IsExternal)
+            ? CreateDependency(main.Name, ids, server, main.IsExternal && !hasLocalServer)
             : new(main.Name, ids) { Program = program, Technology = server };
     }
 

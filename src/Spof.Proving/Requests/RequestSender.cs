@@ -166,7 +166,12 @@ internal sealed class RequestSender(
     {
         var definition = request.Definition;
         var url = new Uri($"http://{getEndPoint(request.Program)}{scope.Expand(request.Target, definition)}");
-        var defaults = defaultHeaders.Where(_ => !definition.IsSetup).Select(header => (Name: header.Key, header.Value));
+
+        // The platform does not sign in before it sends a probe.
+        var isAnonymous = request is { IsDefault: true, Probe: not ProbeKind.None };
+        var defaults = defaultHeaders
+            .Where(_ => !definition.IsSetup && !isAnonymous)
+            .Select(header => (Name: header.Key, header.Value));
 
         // What the user wrote takes precedence over a generated value.
         var ordered = request.IsDefault ? defaults.Concat(definition.Headers) : definition.Headers.Concat(defaults);
@@ -174,7 +179,7 @@ internal sealed class RequestSender(
             .DistinctBy(header => header.Name, StringComparer.OrdinalIgnoreCase)
             .Select(header => (header.Name, Value: scope.Expand(header.Value, definition)))
             .ToList();
-        if (scope.Cookies.GetCookieHeader(url) is [_, ..] cookies)
+        if (!isAnonymous && scope.Cookies.GetCookieHeader(url) is [_, ..] cookies)
         {
             headers.Add(("Cookie", cookies));
         }

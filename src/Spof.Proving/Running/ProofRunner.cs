@@ -124,7 +124,7 @@ internal sealed class ProofRunner(
         if (statuses.Contains(401))
         {
             var advice = hasIssuer
-                ? "check 'audience' under 'signIn'"
+                ? "check 'audience' under 'signIn', or use 'headers' if the program has its own tokens"
                 : "add 'signIn' for a test issuer, or 'headers' for a key or token";
             _warnings.Add($"Some routes answered 401. In {ProofSettings.FileName}, {advice}.");
         }
@@ -146,6 +146,11 @@ internal sealed class ProofRunner(
 
     private async Task<IEnumerable<Claim>> TestAsync(PlannedDependency dependency, RunContext run)
     {
+        if (plan.Programs.All(program => program == dependency.Program))
+        {
+            return [];
+        }
+
         var predicted = GetPredictedClaims(dependency).ToList();
         if (
             options.Routes is not null
@@ -179,7 +184,9 @@ internal sealed class ProofRunner(
             return $"a client connects to {dependency.Name} directly, which bypasses the relay";
         }
 
-        return testBed.Programs.Any(program => !program.HasExited && program.Plan.Calls(dependency))
+        return testBed.Programs.Any(program =>
+            !program.HasExited && program.Plan != dependency.Program && program.Plan.Calls(dependency)
+        )
             ? null
             : "no running program calls it";
     }
@@ -203,6 +210,7 @@ internal sealed class ProofRunner(
         var request = traced.Request;
         var calls =
             from call in traced.Calls
+            where call.Key.Program != request.Program
             orderby call.Key.Name
             let route = _predictions[call.Key].PredictRoute(request.Program, request.Entry, isSilent: false)
             select new TracedCall(call.Key.Name, call.Value, route.IsDependent || route.Prediction == Prediction.Unknown);

@@ -150,7 +150,7 @@ internal sealed class RequestExplorer(
             request,
             outcome,
             response?.Body ?? "",
-            GetProgress(request, outcome, called.Any(dependency => !dependency.IsIssuer))
+            GetProgress(request, outcome, called.Any(dependency => !dependency.IsIssuer && dependency.Program != program))
         );
     }
 

@@ -259,7 +259,7 @@ internal sealed class ProveCommand
         var (rows, missingServers) = await PlanDescriber.DescribeAsync(plan, requests, cancellationToken);
         rows.AddRange(files.FindInvalidOpenApiFiles(plan).Select(path => ("ignore", $"{path}: not a valid OpenAPI document")));
         _stderr.WriteLine("Plan:");
-        rows.ForEach(row => _stderr.WriteLine($"  {row.Label, -8}{SafeText.MakeSafe(row.Text)}"));
+        rows.ForEach(row => _stderr.WriteLine($"  {row.Label, -8}{SafeText.MakeSafe(row.Text, 2000)}"));
         List<string> errors = [.. plan.Errors, .. missingServers];
         errors.ForEach(error => _stderr.WriteLine("spof: " + SafeText.MakeSafe(error, 2000)));
         return errors.Count == 0;

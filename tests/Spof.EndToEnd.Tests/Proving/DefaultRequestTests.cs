@@ -25,6 +25,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
         Assert.Equal("succeeded 404", outcomes["GET /bills/{id:guid}"]);
         Assert.Equal("failed 404", outcomes["GET /nothing/{id}"]);
         Assert.Equal("failed 403", outcomes["GET /admin"]);
+        Assert.Equal("failed 401", outcomes["GET /health"]);
     }
 
     [Fact]
@@ -86,7 +87,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
                     options.ResponseType = "code";
                     options.SignInScheme = "Cookies";
                 });
-            builder.Services.AddAuthorization();
+            builder.Services.AddAuthorization().AddHealthChecks();
             var app = builder.Build();
             var orders = app.MapGroup("/v{version:apiVersion}/orders")
                 .RequireAuthorization(policy => policy.RequireRole("clerk").RequireClaim("scope", "read"));
@@ -96,6 +97,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
             app.MapGet("/search", (Guid shop, RatesClient rates) => rates.GetAsync());
             app.MapGet("/bills/{id:guid}", async (RatesClient rates) => Results.NotFound(await rates.GetAsync()));
             app.MapGet("/nothing/{id}", () => Results.NotFound());
+            app.MapHealthChecks("/health").RequireAuthorization();
             app.MapGet("/admin", () => 1).RequireAuthorization(policy => policy.RequireRole("admin"));
             app.MapGet("/account", () => 1).RequireAuthorization(policy => policy.AddAuthenticationSchemes("Cookies").RequireRole("clerk"));
             app.Run();

@@ -223,6 +223,53 @@ public sealed class PlanTests : IDisposable
         Assert.Equal(expected, string.Join(' ', await GetRedirectedSettingsAsync()));
     }
 
+    [Theory]
+    [InlineData("""{ "MONGO": "mongodb://localhost:27117" }""", false)]
+    [InlineData("{}", true)]
+    public async Task A_remote_address_in_the_code_is_refused_unless_a_local_setting_replaces_it(string local, bool isRefused)
+    {
+        using var folder = new ProofFolder(
+            """
+            var address = builder.Configuration["MONGO"] ?? "mongodb://203.0.113.1";
+            var db = new MongoDB.Driver.MongoClient(address.Replace("'", "")).GetDatabase("shop");
+            var app = builder.Build();
+            app.MapGet("/", () => db.ListCollectionNames().MoveNext());
+            app.Run();
+            """,
+            "MongoDB.Driver/3.14.0"
+        );
+
+        var plan = await folder.Add("Shop/appsettings.json", local).CreatePlanAsync();
+
+        Assert.Equal((isRefused, isRefused), (plan.Errors.Length > 0, plan.Programs[0].Connections.Count == 0));
+    }
+
+    [Theory]
+    [InlineData("https://api.stripe.com", "stub")]
+    [InlineData("http://localhost:2", "server")]
+    [InlineData("http://localhost:5001", "itself")]
+    public async Task A_third_party_gets_a_stub_only_if_its_local_address_is_remote(string url, string expected)
+    {
+        const string Route = """app.MapGet("/pay", () => new HttpClient().GetStringAsync(app.Configuration["Pay:Url"]));""";
+        ReplaceInFile("Shop/Program.cs", "app.Run", Route + "app.Run");
+        _folder
+            .Add("Shop/appsettings.Production.json", """{ "Pay": { "Url": "https://api.stripe.com" } }""")
+            .Add("Shop/appsettings.Development.json", $$"""{ "Pay": { "Url": "{{url}}" } }""")
+            .Add(
+                "Shop/Properties/launchSettings.json",
+                """{ "profiles": { "a": { "commandName": "Project", "applicationUrl": "http://localhost:5001" } } }"""
+            );
+
+        var actual = (await CreatePlanAsync()).Dependencies.Single(dependency => dependency.Name != "db") switch
+        {
+            { Program: not null } => "itself",
+            { Stub: not null } => "stub",
+            _ => "server",
+        };
+
+        Assert.Equal(expected, actual);
+    }
+
     [Fact]
     public async Task Each_setting_with_the_address_of_a_server_is_redirected()
     {

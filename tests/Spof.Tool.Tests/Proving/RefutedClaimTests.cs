@@ -28,6 +28,35 @@ public sealed class RefutedClaimTests
     }
 
     [Fact]
+    public async Task No_route_waits_for_an_optional_server_that_only_startup_calls()
+    {
+        using var folder = new ProofFolder(
+            """
+            builder.Services.AddHttpClient<Rates>(client => client.BaseAddress = new Uri("https://api.exchangerate.host"));
+            var app = builder.Build();
+            await app.Services.GetRequiredService<Rates>().GetAsync();
+            app.MapGet("/", () => 1);
+            app.Run();
+
+            class Rates(HttpClient http)
+            {
+                public async Task<string> GetAsync()
+                {
+                    try { return await http.GetStringAsync("/rate"); }
+                    catch (Exception) { return "1"; }
+                }
+            }
+            """
+        );
+        var plan = await folder.CreatePlanAsync();
+        var entry = plan.Programs[0].Project.Entries.Single(entry => entry.Name == "GET /");
+
+        var route = new ScanPredictions(plan, plan.Dependencies.Single()).PredictRoute(plan.Programs[0], entry, isSilent: true);
+
+        Assert.Equal(("Works", false), ($"{route.Prediction}", route.IsDependent));
+    }
+
+    [Fact]
     public async Task A_route_that_evicts_from_the_Redis_output_cache_requires_it()
     {
         using var folder = new ProofFolder(
