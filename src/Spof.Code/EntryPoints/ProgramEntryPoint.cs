@@ -74,7 +74,7 @@ internal sealed record EntryDependency(
     public bool EndsProcess { get; init; }
 
     /// <summary>The most demanding operation of the calls.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Write;
+    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
 
     /// <inheritdoc cref="ProgramEntryDependency.IsAlternative"/>
     public bool IsAlternative { get; init; }

@@ -537,7 +537,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
 
         var isRead = libraries.Any(library => library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains));
-        return isRead ? StoreOperation.Read : StoreOperation.Write;
+        if (isRead)
+        {
+            return StoreOperation.Read;
+        }
+
+        return SpofAnalyzers.Rules.StoreWrites.IsWriteMethodOfClient(call.Name) ? StoreOperation.Write : StoreOperation.Unknown;
     }
 
     private static IOperation? FindBoundCall(EvaluatedCall call, CallScope scope) =>

@@ -222,6 +222,7 @@ internal static class ProgramEntryPointMapper
             IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,
             IsLibraryUse = dependency.IsLibraryUse,
             EndsProcess = dependency.EndsProcess,
+            IsKnownWrite = dependency.Operation == StoreOperation.Write,
             TakesLock = dependency.Operation == StoreOperation.Lock,
             IsAlternative = dependency.IsAlternative,
         };

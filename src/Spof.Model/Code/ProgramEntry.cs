@@ -132,6 +132,10 @@ public sealed record ProgramEntryDependency(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TakesLock { get; init; }
 
+    /// <summary>True if the method of a call shows that it changes data. Any other call may do so too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsKnownWrite { get; init; }
+
     /// <summary>
     /// In a JSON result with a long call path, the indexes in <see cref="CodeProject.CallSites"/> of the steps between the two in
     /// <see cref="Chain"/>; otherwise null.

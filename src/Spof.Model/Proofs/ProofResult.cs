@@ -191,6 +191,12 @@ public sealed record ProofResult(
             return $"The request at {broken.RequestAt} fails without an outage.";
         }
 
+        var failsEverywhere = !Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
+        if (!isTraceOnly && failsEverywhere && Traces.Any(trace => !trace.Outcome.IsSuccess))
+        {
+            return "Each request that may call a dependency fails without an outage.";
+        }
+
         if (isTraceOnly)
         {
             return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";

@@ -53,13 +53,12 @@ internal sealed class ConnectionPlanner(
 
         foreach (var key in _redirected)
         {
-            var value = Configuration.Find(key) ?? "";
-            value = RelayPlaceholder
-                .FindNames(value)
-                .Aggregate(value, (text, name) => RelayPlaceholder.Replace(text, name, new(IPAddress.Loopback, 1)));
-            foreach (
-                var endpoint in SettingFactory.Create(key, value, evidence: []).Endpoints.Where(endpoint => !IsHttp(endpoint))
-            )
+            var setting = SettingFactory.Create(
+                key,
+                RelayPlaceholder.ReplaceWithLoopback(Configuration.Find(key) ?? ""),
+                evidence: []
+            );
+            foreach (var endpoint in setting.Endpoints.Where(endpoint => !IsHttp(endpoint)))
             {
                 RefuseIfRemote(endpoint.Host, $"its setting '{key}'");
             }

@@ -78,12 +78,14 @@ internal sealed partial class LocalConfiguration
         const int MinLength = 6;
 
         var values = _values.Where(setting => setting.Value.Length >= MinLength || Redaction.IsSecretKey(setting.Key));
-        var secrets = values.Select(setting => setting.Value).Concat(_values.Values.SelectMany(FindCredentials));
-        foreach (
-            var secret in secrets.Where(secret => !string.IsNullOrWhiteSpace(secret)).OrderByDescending(secret => secret.Length)
-        )
+        var secrets = values
+            .Select(setting => setting.Value)
+            .Concat(_values.Values.SelectMany(FindCredentials))
+            .SelectMany(secret => secret.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            .SelectMany(secret => new[] { secret, Uri.EscapeDataString(secret) });
+        foreach (var secret in secrets.Distinct().OrderByDescending(secret => secret.Length))
         {
-            text = Regex.Replace(text, $@"(?<!\w){Regex.Escape(secret)}(?!\w)", Redaction.Mask);
+            text = Regex.Replace(text, $@"(?<!\w){Regex.Escape(secret)}(?!\w)", Redaction.Mask, RegexOptions.IgnoreCase);
         }
 
         return TextRedactor.Redact(text);

@@ -101,6 +101,19 @@ internal sealed class PlannedProgram(
             ? Configuration.LaunchPorts.Contains(port ?? 0)
             : host.Equals(Name, StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>Determines whether the scan found a call with which a route changes data. Filling a cache does not count.</summary>
+    public bool IsKnownToWrite(ProgramEntry entry) =>
+        entry.Needs.Any(need =>
+            Server.FindByName(
+                Project.Dependencies.FirstOrDefault(client => client.Id == need.Dependency)?.Technology ?? ""
+            ) switch
+            {
+                { Kind: ServerKind.Cache } => false,
+                { IsWeb: true } => need.Route?.Split(' ')[0] is "PUT" or "PATCH" or "DELETE",
+                _ => need.IsKnownWrite,
+            }
+        );
+
     public bool Calls(PlannedDependency dependency) => Connections.Exists(connection => connection.Dependency == dependency);
 }
 

@@ -16,6 +16,10 @@ internal static partial class RelayPlaceholder
     public static IEnumerable<string> FindNames(string value) =>
         Pattern.Matches(value).Select(match => match.Groups["name"].Value);
 
+    /// <summary>Replaces all placeholders with some loopback address, so that the value can be parsed.</summary>
+    public static string ReplaceWithLoopback(string value) =>
+        FindNames(value).Aggregate(value, (text, name) => Replace(text, name, new(IPAddress.Loopback, 1)));
+
     /// <summary>Replaces the placeholders of one name.</summary>
     public static string Replace(string value, string name, IPEndPoint relay) =>
         Pattern.Replace(value, match => match.Groups["part"].Value switch

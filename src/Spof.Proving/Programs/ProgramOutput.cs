@@ -85,14 +85,23 @@ internal sealed partial class ProgramOutput(LocalConfiguration configuration)
         }
     }
 
-    /// <summary>Describes the end of the process, with the message of its last exception, but without secrets.</summary>
-    public string DescribeExit(int exitCode)
+    /// <summary>Describes the end of the process without secrets.</summary>
+    /// <param name="exitCode">The exit code.</param>
+    /// <param name="hasStarted">True to leave out the message of the exception, because it may contain the data of a request.</param>
+    public string DescribeExit(int exitCode, bool hasStarted)
     {
         lock (_lock)
         {
             if (_refusedAddress is not null)
             {
                 return $"was stopped before it connected to {TextRedactor.Redact(_refusedAddress)}, which is not loopback";
+            }
+
+            if (hasStarted)
+            {
+                return _unhandledException is null
+                    ? $"exited with code {exitCode}"
+                    : $"crashed with {_unhandledException.Split(':', ' ')[0]}";
             }
 
             if (_unhandledException is not null)

@@ -23,6 +23,7 @@ internal sealed class RunningProgram(
 
     private Process? _process;
     private ExitCleanup? _cleanup;
+    private bool _hasStarted;
     private ProgramOutput _output = new(plan.Configuration);
 
     public PlannedProgram Plan => plan;
@@ -50,7 +51,7 @@ internal sealed class RunningProgram(
         StartAsync(ProgramEnvironment.LeaveDevelopment(variables, plan.Configuration), limit, cancellationToken);
 
     /// <summary>Describes the end of a process that has exited.</summary>
-    public string DescribeExit() => _process is null ? "was stopped" : _output.DescribeExit(_process.ExitCode);
+    public string DescribeExit() => _process is null ? "was stopped" : _output.DescribeExit(_process.ExitCode, _hasStarted);
 
     /// <summary>Returns the outcome of a step in which the process has exited.</summary>
     public Outcome CreateExitOutcome(double seconds) => new(OutcomeKind.Failed, DescribeExit(), seconds) { HasExited = true };
@@ -88,7 +89,10 @@ internal sealed class RunningProgram(
         _process.OutputDataReceived += (_, line) => output.Read(line.Data ?? "", isError: false);
         _process.BeginErrorReadLine();
         _process.BeginOutputReadLine();
-        return await WaitUntilStartedAsync(limit, cancellationToken);
+        _hasStarted = false;
+        var outcome = await WaitUntilStartedAsync(limit, cancellationToken);
+        _hasStarted = !outcome.HasExited;
+        return outcome;
     }
 
     private async Task<Outcome> WaitUntilStartedAsync(TimeSpan limit, CancellationToken cancellationToken)

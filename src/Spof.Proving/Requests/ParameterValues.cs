@@ -29,6 +29,8 @@ internal sealed partial class ParameterValues(
     [GeneratedRegex(@":(?<name>\w+)(\((?<argument>\d{0,9})[^)]*\))?")]
     private static partial Regex Constraint { get; }
 
+    public bool IsConfigured(string name) => configured.ContainsKey(name);
+
     /// <summary>Remembers the first item in the JSON response of a route, because other routes may take its ID.</summary>
     public void AddResponse(RoutePattern route, string body)
     {
@@ -47,8 +49,7 @@ internal sealed partial class ParameterValues(
     /// <summary>Returns at least one value for a parameter, the most promising first.</summary>
     /// <param name="parameter">The parameter.</param>
     /// <param name="description">Its description in an OpenAPI document; null if there is none.</param>
-    /// <param name="mayUseStoredData">False to leave out the values that identify stored data.</param>
-    public List<string> Propose(RouteParameter parameter, IOpenApiParameter? description, bool mayUseStoredData)
+    public List<string> Propose(RouteParameter parameter, IOpenApiParameter? description)
     {
         if (
             configured.FirstOrDefault(pair => pair.Key.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)).Value is
@@ -80,7 +81,7 @@ internal sealed partial class ParameterValues(
             schema?.Enum?.FirstOrDefault(),
         ];
         var typed = CreateFromConstraints(parameter.Constraints) ?? CreateFromSchema(schema?.Items ?? schema);
-        string?[] known = mayUseStoredData ? [FindInResponses(parameter), .. examples.Select(ToText)] : [];
+        string?[] known = [parameter.IsCatchAll ? "" : null, FindInResponses(parameter), .. examples.Select(ToText)];
         string[] unknown = typed is null ? ["1", UnknownGuid] : [typed];
         return [.. known.OfType<string>().Concat(unknown).Distinct()];
     }

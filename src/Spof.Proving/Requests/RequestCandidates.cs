@@ -20,7 +20,12 @@ internal sealed class RequestCandidates
     {
         (_request, _operation, _values) = (request, operation, values);
         Route = new(request.Definition.Method, request.Target);
-        _parameters = Route.Parameters.ConvertAll(parameter => (parameter, ParameterLocation.Path));
+        _parameters = Route.Parameters.ConvertAll(parameter => (AddConstraintArguments(parameter), ParameterLocation.Path));
+        if (values.IsConfigured(ParameterValues.ApiVersionParameter))
+        {
+            Add(new(ParameterValues.ApiVersionParameter, "", Route.ShortestPath), ParameterLocation.Query);
+        }
+
         foreach (var parameter in operation?.Parameters ?? [])
         {
             if (parameter is { Required: true, Name: { } name, In: ParameterLocation.Query or ParameterLocation.Header })
@@ -47,16 +52,11 @@ internal sealed class RequestCandidates
     /// <summary>Returns the most promising variant that was not returned before; null if there are no more.</summary>
     public PlannedRequest? GetNext()
     {
-        // A route that may write, such as a link that deletes an item, must not find stored data.
-        var mayUseStoredData = _request.Entry?.Needs.Any(MayWrite) != true;
-        var proposals = _parameters.Select(item =>
-            _values.Propose(item.Parameter, FindDescription(item.Parameter), mayUseStoredData)
-        );
-        var values =
-            _returned.Count < MaxCount
-                ? Combine(proposals).Find(combination => _returned.Add(string.Join('\n', combination)))
-                : null;
-        return values is null ? null : CreateRequest(values);
+        var proposals = _parameters.Select(item => _values.Propose(item.Parameter, FindDescription(item.Parameter)));
+        return Combine(proposals)
+            .Where(values => _returned.Count < MaxCount && _returned.Add(string.Join('\n', values)))
+            .Select(CreateRequest)
+            .FirstOrDefault(candidate => !LeadsToOtherRoute(candidate));
     }
 
     /// <summary>Returns the combinations of values, first those with the earliest values.</summary>
@@ -81,13 +81,20 @@ internal sealed class RequestCandidates
     private static string EscapeHeaderValue(string value) =>
         value.All(c => c is >= ' ' and < '{') ? value : Uri.EscapeDataString(value);
 
-    private bool MayWrite(ProgramEntryDependency need) =>
-        _request.Program.DependenciesByClient.GetValueOrDefault(need.Dependency)?.Technology switch
-        {
-            { Kind: Libraries.ServerKind.Cache } => false,
-            { IsWeb: true } => need.Route?.Split(' ')[0] is "POST" or "PUT" or "PATCH" or "DELETE",
-            _ => need.Access.HasFlag(AccessModes.Write),
-        };
+    /// <summary>A value can turn the path into that of a more specific route, which the user may have skipped.</summary>
+    private bool LeadsToOtherRoute(PlannedRequest candidate) =>
+        RoutePattern.FindEntry(_request.Program.Project.Entries, Route.Method, candidate.Target.Split('?')[0]) is { } entry
+        && entry.Name.Count('{') < _request.RouteName.Count('{');
+
+    /// <summary>Returns a parameter with the arguments of its constraints, which only the line of its declaration has.</summary>
+    private RouteParameter AddConstraintArguments(RouteParameter parameter) =>
+        new RoutePattern(Route.Method, _request.Entry?.At?.Text ?? "").Parameters.Find(other => other.Name == parameter.Name)
+            is { } declared
+            ? parameter with
+            {
+                Constraints = declared.Constraints + parameter.Constraints,
+            }
+            : parameter;
 
     private void Add(RouteParameter parameter, ParameterLocation location)
     {

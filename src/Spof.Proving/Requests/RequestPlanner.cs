@@ -75,12 +75,16 @@ internal static partial class RequestPlanner
         return requests;
     }
 
+    /// <summary>Returns false for a route that may change data, such as a link that deletes the item with some ID.</summary>
+    public static bool GetsDefaultRequest(PlannedProgram program, ProgramEntry entry, RoutePattern route) =>
+        route.IsSafe && (entry.Kind == EntryKind.Health || !program.IsKnownToWrite(entry));
+
     private static List<PlannedRequest> CreateDefaultRequests(PlannedProgram program)
     {
         var requests = (
             from entry in program.Project.Entries
             let route = RoutePattern.FromEntry(entry)
-            where route?.IsSafe == true
+            where route is not null && GetsDefaultRequest(program, entry, route)
             select new PlannedRequest(new(route.Method, route.ShortestPath), program, route.ShortestPath) { Entry = entry }
         ).ToList();
         if (

@@ -17,13 +17,13 @@ internal static class RequestSkeleton
     {
         var text = new StringBuilder();
         text.Append("# Requests for 'spof prove'. Fill in the values of a request, then remove its @skip line.\n");
-        text.Append("# GET routes are called without a request here.\n");
+        text.Append("# GET routes are called without a request here, unless the scan found that they write.\n");
         foreach (var program in programs)
         {
             var operations = OpenApiOperations.GroupByEntry(program.Project.Entries, documents[program]);
             foreach (var entry in program.Project.Entries)
             {
-                if (RoutePattern.FromEntry(entry) is { IsSafe: false } route)
+                if (RoutePattern.FromEntry(entry) is { } route && !RequestPlanner.GetsDefaultRequest(program, entry, route))
                 {
                     text.Append(FormatRequest(program, route, operations[entry].FirstOrDefault()));
                 }

@@ -6,7 +6,11 @@ namespace Spof.Proving.Requests;
 /// <param name="Name">The name.</param>
 /// <param name="Constraints">The text after the name in the template, such as <c>:int:min(1)</c>.</param>
 /// <param name="Prefix">The template before the parameter. For a query parameter, it is the whole template.</param>
-internal sealed record RouteParameter(string Name, string Constraints, string Prefix);
+internal sealed record RouteParameter(string Name, string Constraints, string Prefix)
+{
+    /// <summary>True if it takes the rest of the path, which may be empty.</summary>
+    public bool IsCatchAll { get; init; }
+}
 
 /// <summary>The method and the path template of an HTTP route.</summary>
 internal sealed partial record RoutePattern(string Method, string Template)
@@ -26,10 +30,13 @@ internal sealed partial record RoutePattern(string Method, string Template)
     public List<RouteParameter> Parameters =>
         [
             .. from match in Parameter.Matches(ShortestPath)
-            select new RouteParameter(match.Groups["name"].Value, match.Groups["constraints"].Value, ShortestPath[..match.Index]),
+            select new RouteParameter(match.Groups["name"].Value, match.Groups["constraints"].Value, ShortestPath[..match.Index])
+            {
+                IsCatchAll = match.Value[1] == '*',
+            },
         ];
 
-    [GeneratedRegex(@"/\{(\*[^/]*|[^/]*\?|\w+=[^/]*)\}")]
+    [GeneratedRegex(@"/\{([^/]*\?|\w+=[^/]*)\}")]
     private static partial Regex OptionalSegment { get; }
 
     [GeneratedRegex(@"\{\**(?<name>[\w-]+)(?<constraints>([^{}]|\{\{|\}\})*)\}")]

@@ -185,7 +185,7 @@ internal sealed class DependencyTest(
 
         var second = await program.RestartOutsideDevelopmentAsync(run.Options.RecoveryLimit, cancellationToken);
         program.Dispose();
-        return second.IsSuccess ? second with { Description = "started, but not in Development" } : startup;
+        return second.IsSuccess ? second with { Description = "started, but only outside Development" } : startup;
     }
 
     private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(

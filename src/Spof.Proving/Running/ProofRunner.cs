@@ -202,7 +202,15 @@ internal sealed class ProofRunner(
         select new Claim(dependency.Name, program.Name, entry.Name, ProofPhase.Refused, route.Prediction)
         {
             At = route.At,
-            Reason = entry.Kind.IsBackground() ? "it runs in the background" : "no working request leads to it",
+            Reason = DescribeMissingRequest(program, entry),
+        };
+
+    private static string DescribeMissingRequest(PlannedProgram program, ProgramEntry entry) =>
+        RoutePattern.FromEntry(entry) switch
+        {
+            _ when entry.Kind.IsBackground() => "it runs in the background",
+            { IsSafe: true } when program.IsKnownToWrite(entry) => "it writes, and no working request of yours leads to it",
+            _ => "no working request leads to it",
         };
 
     private RequestTrace ConvertTrace(TracedRequest traced)

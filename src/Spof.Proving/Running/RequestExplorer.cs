@@ -127,7 +127,8 @@ internal sealed class RequestExplorer(
             }
         }
 
-        var best = attempts.MaxBy(attempt => attempt.Progress)!;
+        var best = attempts.MaxBy(attempt => attempt.Progress)
+            ?? new(request, new(OutcomeKind.NotSent, "its values lead to another route", 0), "", Progress.NotFound);
         if (best.Outcome.IsSuccess)
         {
             values.AddResponse(candidates.Route, best.Body);

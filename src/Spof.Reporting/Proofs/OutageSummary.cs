@@ -9,6 +9,11 @@ internal static class OutageSummary
     public static List<string> Describe(IEnumerable<Claim> claims, int earlierFailures)
     {
         var measured = claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToList();
+        if (measured.Count == 0)
+        {
+            return [];
+        }
+
         var routes = measured.FindAll(claim => claim.Probe == ProbeKind.None);
         string?[] sentences =
         [
@@ -26,19 +31,26 @@ internal static class OutageSummary
 
     private static string FormatRoutes(int count) => Phrases.FormatCount(count, "route", "routes");
 
-    private static string? DescribeLongOutage(List<Claim> routes)
+    private static string DescribeLongOutage(List<Claim> routes)
     {
-        var refused = routes.FindAll(claim => claim.Phase == ProofPhase.Refused);
+        var refused = routes.FindAll(claim =>
+            claim.Phase == ProofPhase.Refused && (claim.Calls != CallFrequency.Never || !claim.Outcome!.IsSuccess)
+        );
         if (refused.Count == 0)
         {
-            return null;
+            return "No route that calls it was tested.";
         }
 
-        var text = $"{CountFailures(refused)} of {FormatRoutes(CountRoutes(refused))} failed while it refused connections.";
-        var hanging = CountRoutes(
-            routes.Where(claim => claim is { Phase: ProofPhase.Silent, Outcome.Kind: OutcomeKind.NoResponse })
-        );
-        return hanging == 0 ? text : $"{text} {hanging} did not answer while it was silent.";
+        var failures = CountRoutes(refused.Where(claim => claim.Outcome!.Kind == OutcomeKind.Failed));
+        var waiting = CountUnanswered(ProofPhase.Refused) is > 0 and var count ? $", and {count} did not answer" : "";
+        var text =
+            $"{failures} of {FormatRoutes(CountRoutes(refused))} that used it failed while it refused connections{waiting}.";
+        return CountUnanswered(ProofPhase.Silent) is > 0 and var hanging
+            ? $"{text} {hanging} did not answer while it was silent."
+            : text;
+
+        int CountUnanswered(ProofPhase phase) =>
+            CountRoutes(routes.Where(claim => claim.Phase == phase && claim.Outcome!.Kind == OutcomeKind.NoResponse));
     }
 
     private static string? DescribeShortOutage(List<Claim> claims, int earlierFailures)

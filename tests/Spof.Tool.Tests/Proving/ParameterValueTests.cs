@@ -21,7 +21,7 @@ public sealed class ParameterValueTests
 
         Assert.Equal(
             expected,
-            string.Join(' ', values.Propose(Assert.Single(new RoutePattern("GET", template).Parameters), null, true))
+            string.Join(' ', values.Propose(Assert.Single(new RoutePattern("GET", template).Parameters), null))
         );
     }
 
@@ -41,7 +41,7 @@ public sealed class ParameterValueTests
         values.AddResponse(new("GET", "/tags"), """["red"]""");
         values.AddResponse(new("GET", "/invoices"), "<html>");
 
-        Assert.Equal(expected, values.Propose(new RoutePattern("GET", template).Parameters[0], null, true)[0]);
+        Assert.Equal(expected, values.Propose(new RoutePattern("GET", template).Parameters[0], null)[0]);
     }
 
     [Theory]
@@ -59,11 +59,7 @@ public sealed class ParameterValueTests
         )!;
         var description = document.Paths["/a/{id}"].Operations![HttpMethod.Get].Parameters![0];
 
-        var values = new ParameterValues(new Dictionary<string, string>(), [document]).Propose(
-            new("id", "", "/a/"),
-            description,
-            true
-        );
+        var values = new ParameterValues(new Dictionary<string, string>(), [document]).Propose(new("id", "", "/a/"), description);
 
         Assert.Equal(expected, values[0]);
     }

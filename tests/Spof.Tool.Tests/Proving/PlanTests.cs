@@ -327,36 +327,71 @@ public sealed class PlanTests : IDisposable
         "[FTL] Stopped\nSystem.IO.IOException: Disk full\n   at Main()",
         "exited with code 1 after \"System.IO.IOException: Disk full\""
     )]
+    [InlineData("Unhandled exception. System.Exception: FIRST%20LINE", "crashed with \"System.Exception: ***\"")]
     [InlineData("", "exited with code 1")]
     public async Task A_failed_start_shows_its_message_without_secrets(string lines, string expected)
     {
+        _folder.Add("Shop/appsettings.Development.json", """{ "Phrase": "first line\nsecond line" }""");
         var output = new Spof.Proving.Programs.ProgramOutput((await CreatePlanAsync()).Programs[0].Configuration);
 
         Array.ForEach(lines.Split('\n'), line => output.Read(line, isError: true));
 
-        Assert.Equal(expected, output.DescribeExit(exitCode: 1));
+        Assert.Equal(expected, output.DescribeExit(exitCode: 1, hasStarted: false));
     }
 
     [Theory]
-    [InlineData("return id;", "/orders/42")]
-    [InlineData("db.Remove(id); db.SaveChanges(); return id;", "/orders/1")]
-    public async Task A_GET_route_that_writes_gets_no_ID_of_stored_data(string body, string expected)
+    [InlineData("return db.Set<Order>().Find(id);", true)]
+    [InlineData("return source.CreateCommand(\"a\").ExecuteScalar();", true)]
+    [InlineData("db.Remove(db.Set<Order>().Find(id)); return db.SaveChanges();", false)]
+    [InlineData("return source.CreateCommand(\"a\").ExecuteNonQuery();", false)]
+    public async Task A_GET_route_that_writes_is_not_called(string body, bool isCalled)
     {
         using var folder = new ProofFolder(
             $$"""
             builder.Services.AddNpgsql<Db>("Host=localhost");
+            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
             var app = builder.Build();
             app.MapGet("/orders/{id}", (int id, Db db) => { {{body}} });
             app.Run();
+            record Order(int Id);
             class Db(Microsoft.EntityFrameworkCore.DbContextOptions<Db> options) : Microsoft.EntityFrameworkCore.DbContext(options);
             """,
             "Npgsql.EntityFrameworkCore.PostgreSQL/10.0.3"
         );
-        var request = Assert.Single(RequestPlanner.CreateRequests((await folder.CreatePlanAsync()).Programs, []));
+
+        var requests = RequestPlanner.CreateRequests((await folder.CreatePlanAsync()).Programs, []);
+
+        Assert.Equal(isCalled, requests.Count == 1);
+    }
+
+    [Theory]
+    [InlineData("/ops/{name}", "/ops/1")]
+    [InlineData("/ops/{name}/state", "/ops/wipe/state")]
+    [InlineData("/page/{n:range(50,60)}/{s:length(3)}", "/page/50/111")]
+    [InlineData("/files/{**path}", "/files/")]
+    public async Task A_default_request_fits_its_own_route_and_no_other(string template, string expected)
+    {
+        ReplaceInFile(
+            "Shop/Program.cs",
+            "app.Run",
+            $"app.MapGet(\"{template}\", () => 1);\napp.MapGet(\"/ops/wipe\", () => 1);\napp.Run"
+        );
+        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+        var request = requests.Single(other => other.Target.Contains('{') && other.Target != "/orders/{id}");
         var values = new ParameterValues(new Dictionary<string, string>(), []);
-        values.AddResponse(new("GET", "/orders"), """[{ "id": 42 }]""");
+        values.AddResponse(new("GET", "/orders"), """[{ "name": "wipe" }]""");
 
         Assert.Equal(expected, new RequestCandidates(request, operation: null, values).GetNext()!.Target);
+    }
+
+    [Fact]
+    public async Task A_crash_after_the_start_shows_no_message()
+    {
+        var output = new Spof.Proving.Programs.ProgramOutput((await CreatePlanAsync()).Programs[0].Configuration);
+
+        output.Read("Unhandled exception. System.Exception: No order 17", isError: true);
+
+        Assert.Equal("crashed with System.Exception", output.DescribeExit(exitCode: 1, hasStarted: true));
     }
 
     [Fact]

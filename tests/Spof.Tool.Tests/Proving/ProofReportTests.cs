@@ -86,7 +86,7 @@ public sealed class ProofReportTests
         var result = new ProofResult([], [claim], []);
         result = result with { EarlierShortOutageFailures = result.EarlierShortOutageFailures.Add("db", earlierFailures) };
 
-        Assert.StartsWith($"Without db:\n  {expected}\n", Format(result), StringComparison.Ordinal);
+        Assert.Contains($"\n  {expected}\n", Format(result), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class ProofReportTests
         ];
 
         Assert.StartsWith(
-            "Without db:\n  shop stayed alive. Its liveness path /alive failed (500). A new instance could not start.\n",
+            "Without db:\n  No route that calls it was tested.\n  shop stayed alive. Its liveness path /alive failed (500). A new instance could not start.\n",
             Format(new([], [.. claims], [])),
             StringComparison.Ordinal
         );

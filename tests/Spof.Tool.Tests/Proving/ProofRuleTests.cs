@@ -90,6 +90,24 @@ public sealed class ProofRuleTests
     }
 
     [Theory]
+    [InlineData(OutcomeKind.Succeeded, false)]
+    [InlineData(OutcomeKind.Failed, true)]
+    public void A_run_is_inconclusive_if_only_routes_without_calls_work(OutcomeKind kind, bool isInconclusive)
+    {
+        var claim = new Claim("db", "shop", "GET /", ProofPhase.Refused, Prediction.Works) { Verdict = ClaimVerdict.Confirmed };
+        RequestTrace[] traces =
+        [
+            new("shop", "GET /", new(OutcomeKind.Succeeded, "200", 0), [], null),
+            new("shop", "GET /orders", new(kind, "", 0), [new("db", CallFrequency.Always, IsPredicted: true)], null),
+        ];
+
+        Assert.Equal(
+            isInconclusive,
+            new ProofResult([.. traces], [claim], []).FindInconclusiveReason(isTraceOnly: false) is not null
+        );
+    }
+
+    [Theory]
     [InlineData("0", true, "200")]
     [InlineData("14", false, "gRPC status 14")]
     [InlineData(null, false, "200 without a gRPC status")]

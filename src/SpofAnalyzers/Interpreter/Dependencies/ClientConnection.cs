@@ -78,7 +78,7 @@ internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
     public Value? FailureResult { get; init; }
 
     /// <summary>What the call does with the data of its server.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Write;
+    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
 }
 
 /// <summary>Specifies what a call does with the data of its server, from the least to the most demanding.</summary>
@@ -87,7 +87,10 @@ internal enum StoreOperation
     /// <summary>A replica can serve the call.</summary>
     Read,
 
-    /// <summary>The call changes data, or its model does not specify that it only reads.</summary>
+    /// <summary>The model of the call does not specify that it only reads, so it needs the primary.</summary>
+    Unknown,
+
+    /// <summary>The call changes data.</summary>
     Write,
 
     /// <summary>The call takes a lock.</summary>

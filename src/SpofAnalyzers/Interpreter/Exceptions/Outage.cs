@@ -26,7 +26,7 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     public static Value Exited { get; } = new MarkerValue(nameof(Exited));
 
     /// <summary>What the failed call does with the data of its server.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Write;
+    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
 
     /// <summary>Represents all unresolved calls whose failure has no effect.</summary>
     public static Outage OptionalUnresolvedCall { get; } =

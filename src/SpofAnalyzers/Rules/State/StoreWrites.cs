@@ -55,6 +55,16 @@ internal static class StoreWrites
         "Enqueue",
     ];
 
+    private static readonly string[] RemovalMethodPrefixes =
+    [
+        "Delete",
+        "Remove",
+        "Drop",
+        "KeyDelete",
+        "FindOneAnd",
+        "EnsureDeleted",
+    ];
+
     private static readonly string[] StoreTypeSuffixes =
     [
         "Repository",
@@ -142,6 +152,18 @@ internal static class StoreWrites
 
         return !IsInMemory(type) && IsStore(type);
     }
+
+    /// <summary>Returns true if a method of a store's or broker's client adds, changes or removes data.</summary>
+    public static bool IsWriteMethodOfClient(string name) =>
+        MethodNameVerbs.StartsWithWord(name, RemovalMethodPrefixes)
+        || (
+            (
+                MethodNameVerbs.StartsWithWord(name, PersistenceMethodPrefixes)
+                || MethodNameVerbs.StartsWithWord(name, WriteMethodPrefixes)
+            )
+            && !MethodNameVerbs.StartsWithWord(name, ClientFactoryMethodPrefixes)
+            && !StoreReads.IsReadMethod(name)
+        );
 
     /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
     private static bool IsInMemory(ITypeSymbol type) =>
