@@ -58,7 +58,7 @@ internal sealed class ConnectionPlanner(
                 RelayPlaceholder.ReplaceWithLoopback(Configuration.Find(key) ?? ""),
                 evidence: []
             );
-            foreach (var endpoint in setting.Endpoints.Where(endpoint => !IsHttp(endpoint)))
+            foreach (var endpoint in setting.Endpoints.Where(MayConnectDirectly))
             {
                 RefuseIfRemote(endpoint.Host, $"its setting '{key}'");
             }
@@ -162,7 +162,7 @@ internal sealed class ConnectionPlanner(
     /// <summary>Adds an error for each remaining remote address. HTTP requests need none, because the proxy refuses them.</summary>
     public void RefuseRemoteAddresses()
     {
-        foreach (var (key, endpoint) in GetRemainingEndpoints().Where(setting => !IsHttp(setting.Endpoint)))
+        foreach (var (key, endpoint) in GetRemainingEndpoints().Where(setting => MayConnectDirectly(setting.Endpoint)))
         {
             RefuseIfRemote(endpoint.Host, $"its setting '{key}'");
         }
@@ -233,6 +233,10 @@ internal sealed class ConnectionPlanner(
         var isFirstAddress = !program.Calls(dependency) && (isSameProvider || port == technology.DefaultPort);
         return port is not null && (knownPorts.Contains(port) || isFirstAddress);
     }
+
+    /// <summary>Text that stands in for an address, and the <c>api://</c> ID of an Entra ID application, lead to no server.</summary>
+    private static bool MayConnectDirectly(EndpointAddress endpoint) =>
+        !IsHttp(endpoint) && endpoint.Scheme != "api" && !endpoint.Host.Any(c => c is ' ' or '<' or '{' or '$');
 
     private static bool IsHttp(EndpointAddress endpoint) => endpoint.Scheme?.StartsWith("http", StringComparison.Ordinal) == true;
 

@@ -1,3 +1,4 @@
+using System.IO.Enumeration;
 using System.Text.RegularExpressions;
 
 namespace Spof.Proving.Requests;
@@ -78,23 +79,25 @@ internal sealed partial record RoutePattern(string Method, string Template)
             return false;
         }
 
-        var segments = Template.Split('/', StringSplitOptions.RemoveEmptyEntries).Select(ConvertSegment);
-        return Regex.IsMatch(path, $"^{string.Concat(segments)}/?$", RegexOptions.IgnoreCase | RegexOptions.NonBacktracking);
-    }
-
-    private static string ConvertSegment(string segment)
-    {
-        if (segment.StartsWith("{*", StringComparison.Ordinal))
+        var expected = Template.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        var actual = path.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        foreach (var (index, segment) in expected.Index())
         {
-            return "(/.*)?";
+            if (segment.StartsWith("{*", StringComparison.Ordinal))
+            {
+                return true;
+            }
+
+            var isMatch =
+                index < actual.Length
+                    ? FileSystemName.MatchesSimpleExpression(Parameter.Replace(segment, "?*"), actual[index])
+                    : OptionalSegment.IsMatch("/" + segment);
+            if (!isMatch)
+            {
+                return false;
+            }
         }
 
-        if (OptionalSegment.IsMatch("/" + segment))
-        {
-            return "(/[^/]+)?";
-        }
-
-        var literals = Parameter.Replace(segment, "\n").Split('\n').Select(Regex.Escape);
-        return "/" + string.Join("[^/]+", literals);
+        return actual.Length <= expected.Length;
     }
 }

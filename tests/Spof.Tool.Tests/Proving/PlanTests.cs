@@ -81,6 +81,16 @@ public sealed class PlanTests : IDisposable
         Assert.Contains("would connect to 'db.invalid'", await RunUntilErrorAsync("--yes"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("""{ "People": { "BaseUrl": "<insert the address>" } }""")]
+    [InlineData("""{ "People": { "Scope": "api://people/.default" } }""")]
+    public async Task A_setting_that_leads_to_no_server_is_not_refused(string text)
+    {
+        _folder.Add("Shop/appsettings.Development.json", text);
+
+        Assert.Empty((await CreatePlanAsync()).Errors);
+    }
+
     [Fact]
     public async Task An_address_in_the_user_secrets_is_refused()
     {
