@@ -275,6 +275,7 @@ internal static class EntryDependencyCollector
         }
 
         var operation = unmergedCandidates.Max(candidate => candidate.Outage.Operation);
+        var isKnownWrite = unmergedCandidates.Exists(candidate => candidate.Details.IsKnownWrite);
         var covered = Condition.False;
         foreach (var current in mergedCandidates.OrderByDescending(candidate => candidate.Strength))
         {
@@ -287,6 +288,7 @@ internal static class EntryDependencyCollector
                     yield return dependency with
                     {
                         Operation = operation,
+                        IsKnownWrite = isKnownWrite,
                     };
                 }
             }

@@ -74,7 +74,10 @@ internal sealed record EntryDependency(
     public bool EndsProcess { get; init; }
 
     /// <summary>The most demanding operation of the calls.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
+    public StoreOperation Operation { get; init; } = StoreOperation.Write;
+
+    /// <summary>True if the method of a call shows that it changes data.</summary>
+    public bool IsKnownWrite { get; init; }
 
     /// <inheritdoc cref="ProgramEntryDependency.IsAlternative"/>
     public bool IsAlternative { get; init; }

@@ -481,7 +481,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var table = scope.Graph.Dependencies;
         var failure = FindFailureResult(call, connection, table.Models);
         var remote = HttpClientIntrinsics.WithRequestDetails(
-            new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection, scope) },
+            new(connection, call.Syntax)
+            {
+                FailureResult = failure,
+                Operation = GetOperation(call, connection, scope),
+                IsKnownWrite = SpofAnalyzers.Rules.StoreWrites.IsWriteMethodOfClient(call.Name),
+            },
             call,
             scope
         );
@@ -537,12 +542,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
 
         var isRead = libraries.Any(library => library.ReadMethods.Contains(name) && !flags.Any(library.PrimaryFlags.Contains));
-        if (isRead)
-        {
-            return StoreOperation.Read;
-        }
-
-        return SpofAnalyzers.Rules.StoreWrites.IsWriteMethodOfClient(call.Name) ? StoreOperation.Write : StoreOperation.Unknown;
+        return isRead ? StoreOperation.Read : StoreOperation.Write;
     }
 
     private static IOperation? FindBoundCall(EvaluatedCall call, CallScope scope) =>

@@ -222,7 +222,7 @@ internal static class ProgramEntryPointMapper
             IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,
             IsLibraryUse = dependency.IsLibraryUse,
             EndsProcess = dependency.EndsProcess,
-            IsKnownWrite = dependency.Operation == StoreOperation.Write,
+            IsKnownWrite = dependency.IsKnownWrite,
             TakesLock = dependency.Operation == StoreOperation.Lock,
             IsAlternative = dependency.IsAlternative,
         };

@@ -78,7 +78,10 @@ internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
     public Value? FailureResult { get; init; }
 
     /// <summary>What the call does with the data of its server.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
+    public StoreOperation Operation { get; init; } = StoreOperation.Write;
+
+    /// <summary>True if the method of the call shows that it changes data.</summary>
+    public bool IsKnownWrite { get; init; }
 }
 
 /// <summary>Specifies what a call does with the data of its server, from the least to the most demanding.</summary>
@@ -87,10 +90,7 @@ internal enum StoreOperation
     /// <summary>A replica can serve the call.</summary>
     Read,
 
-    /// <summary>The model of the call does not specify that it only reads, so it needs the primary.</summary>
-    Unknown,
-
-    /// <summary>The call changes data.</summary>
+    /// <summary>The call changes data, or its model does not specify that it only reads.</summary>
     Write,
 
     /// <summary>The call takes a lock.</summary>

@@ -26,7 +26,7 @@ internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value
     public static Value Exited { get; } = new MarkerValue(nameof(Exited));
 
     /// <summary>What the failed call does with the data of its server.</summary>
-    public StoreOperation Operation { get; init; } = StoreOperation.Unknown;
+    public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
     /// <summary>Represents all unresolved calls whose failure has no effect.</summary>
     public static Outage OptionalUnresolvedCall { get; } =
@@ -86,4 +86,7 @@ internal readonly record struct OutageDetails(Condition Condition, CallPath? Pat
     /// A sequence number for the last change of <see cref="Condition"/>, so that callers process each change once.
     /// </summary>
     public int Version { get; init; }
+
+    /// <summary>True if the method of a failing call shows that it changes data.</summary>
+    public bool IsKnownWrite { get; init; }
 }
