@@ -42,6 +42,7 @@ public sealed class PackedEntriesTests
         IsAlternative = true,
         EndsProcess = true,
         TakesLock = true,
+        IsKnownWrite = true,
         FailsOnTimeout = true,
         IsFallback = true,
     };

@@ -105,6 +105,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Write(dependency.IsAlternative);
             Write(dependency.EndsProcess);
             Write(dependency.TakesLock);
+            Write(dependency.IsKnownWrite);
             Write(dependency.IsFallback);
             Write(dependency.FailsOnTimeout);
         }
@@ -229,6 +230,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
                 IsAlternative = ReadBoolean(),
                 EndsProcess = ReadBoolean(),
                 TakesLock = ReadBoolean(),
+                IsKnownWrite = ReadBoolean(),
                 IsFallback = ReadBoolean(),
                 FailsOnTimeout = ReadBoolean(),
             };

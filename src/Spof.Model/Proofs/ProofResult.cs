@@ -191,20 +191,20 @@ public sealed record ProofResult(
             return $"The request at {broken.RequestAt} fails without an outage.";
         }
 
-        var failsEverywhere = !Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
-        if (!isTraceOnly && failsEverywhere && Traces.Any(trace => !trace.Outcome.IsSuccess))
-        {
-            return "Each request that may call a dependency fails without an outage.";
-        }
-
         if (isTraceOnly)
         {
             return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";
         }
 
-        return Claims.Any(claim => claim.Verdict is not (ClaimVerdict.NotTested or ClaimVerdict.Unanswered))
+        if (Claims.All(claim => claim.Verdict is ClaimVerdict.NotTested or ClaimVerdict.Unanswered))
+        {
+            return "No claim was tested.";
+        }
+
+        var hasWorkingCall = Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
+        return hasWorkingCall || Traces.All(trace => trace.Outcome.IsSuccess)
             ? null
-            : "No claim was tested.";
+            : "Each request that may call a dependency fails without an outage.";
     }
 }
 

@@ -90,6 +90,9 @@ internal sealed class PlannedProgram(
     /// <summary>The dependency that each client in the code calls, by the ID of the <see cref="CodeDependency"/>.</summary>
     public Dictionary<string, PlannedDependency> DependenciesByClient { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The routes of the requests with <c>@skip</c>.</summary>
+    public HashSet<ProgramEntry> SkippedRoutes { get; } = [];
+
     /// <summary>The keys that hold the address of a server and have no local value.</summary>
     public List<string> MissingKeys { get; } = [];
 

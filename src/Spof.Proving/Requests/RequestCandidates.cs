@@ -81,10 +81,20 @@ internal sealed class RequestCandidates
     private static string EscapeHeaderValue(string value) =>
         value.All(c => c is >= ' ' and < '{') ? value : Uri.EscapeDataString(value);
 
-    /// <summary>A value can turn the path into that of a more specific route, which the user may have skipped.</summary>
-    private bool LeadsToOtherRoute(PlannedRequest candidate) =>
-        RoutePattern.FindEntry(_request.Program.Project.Entries, Route.Method, candidate.Target.Split('?')[0]) is { } entry
-        && entry.Name.Count('{') < _request.RouteName.Count('{');
+    /// <summary>A value can turn the path into that of a more specific route, or of an equally specific one that is off limits.</summary>
+    private bool LeadsToOtherRoute(PlannedRequest candidate)
+    {
+        var program = _request.Program;
+        var rivals =
+            from entry in program.Project.Entries
+            let extraParameters = entry.Name.Count('{') - _request.RouteName.Count('{')
+            let isOffLimits = program.SkippedRoutes.Contains(entry) || program.IsKnownToWrite(entry)
+            where entry != _request.Entry && !entry.Name.Contains("{*", StringComparison.Ordinal)
+            where extraParameters < 0 || (extraParameters == 0 && isOffLimits)
+            select entry;
+        return candidate.Probe == ProbeKind.None
+            && RoutePattern.FindEntry(rivals, Route.Method, candidate.Target.Split('?')[0]) is not null;
+    }
 
     /// <summary>Returns a parameter with the arguments of its constraints, which only the line of its declaration has.</summary>
     private RouteParameter AddConstraintArguments(RouteParameter parameter) =>

@@ -70,6 +70,9 @@ internal static partial class RequestPlanner
                     !own.Exists(other => request.Entry is null ? other.Target == request.Target : other.Entry == request.Entry)
                 );
             requests.AddRange(defaults);
+            program.SkippedRoutes.UnionWith(
+                own.Where(other => other.Definition.IsSkipped).Select(other => other.Entry).OfType<ProgramEntry>()
+            );
         }
 
         return requests;

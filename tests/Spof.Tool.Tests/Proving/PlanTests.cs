@@ -395,6 +395,17 @@ public sealed class PlanTests : IDisposable
     }
 
     [Fact]
+    public async Task No_value_is_tried_that_a_skipped_route_with_the_same_shape_may_take()
+    {
+        ReplaceInFile("Shop/Program.cs", "app.Run", """app.MapGet("/orders/{name:alpha}", () => 1); app.Run""");
+        var skipped = HttpFileParser.Parse("a.http", "# @skip\nGET {{shop}}/orders/1");
+        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, skipped);
+        var request = Assert.Single(requests, other => other.Target.Contains('{'));
+
+        Assert.Null(new RequestCandidates(request, operation: null, new(new Dictionary<string, string>(), [])).GetNext());
+    }
+
+    [Fact]
     public async Task A_crash_after_the_start_shows_no_message()
     {
         var output = new Spof.Proving.Programs.ProgramOutput((await CreatePlanAsync()).Programs[0].Configuration);
