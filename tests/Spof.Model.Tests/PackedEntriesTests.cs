@@ -42,7 +42,6 @@ public sealed class PackedEntriesTests
         IsAlternative = true,
         EndsProcess = true,
         TakesLock = true,
-        IsKnownWrite = true,
         FailsOnTimeout = true,
         IsFallback = true,
     };
@@ -57,6 +56,7 @@ public sealed class PackedEntriesTests
     {
         When = [new("Sizes:Enabled", ["true"], IsOneOf: true)],
         IsRepeated = true,
+        WritesAt = Call.At,
     };
 
     private static ImmutableArray<ProgramEntry> RoundTrip(params ImmutableArray<ProgramEntry> entries) =>

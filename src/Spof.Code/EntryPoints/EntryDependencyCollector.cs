@@ -275,7 +275,6 @@ internal static class EntryDependencyCollector
         }
 
         var operation = unmergedCandidates.Max(candidate => candidate.Outage.Operation);
-        var isKnownWrite = unmergedCandidates.Exists(candidate => candidate.Details.IsKnownWrite);
         var covered = Condition.False;
         foreach (var current in mergedCandidates.OrderByDescending(candidate => candidate.Strength))
         {
@@ -288,7 +287,6 @@ internal static class EntryDependencyCollector
                     yield return dependency with
                     {
                         Operation = operation,
-                        IsKnownWrite = isKnownWrite,
                     };
                 }
             }

@@ -19,6 +19,8 @@ internal static class ProgramAnalysis
         var views = new RazorViewRenderer(graph);
         var libraryUses = new LibraryUses(graph);
         var bus = new ConventionBusIntrinsics(graph, libraryUses);
+        var writes = new WriteFinder();
+        graph.Intrinsics.Insert(0, writes);
 
         // These models refine what ClientIntrinsics assumes of every client.
         graph.Intrinsics.InsertRange(
@@ -76,10 +78,9 @@ internal static class ProgramAnalysis
         var possibleEntries = adjustedEntries
             .Select(entry => entry with { Condition = entry.Condition.Assume(graph.HostCondition).GetPossibleSettings() })
             .Where(entry => !entry.Condition.IsFalse);
-        var results = possibleEntries
-            .Select(entry => EntryDependencyCollector.Collect(entry, flow))
-            .OfType<EntryPointAnalysisResult>()
-            .ToList();
+        var results = writes.MarkWrites([
+            .. possibleEntries.Select(entry => EntryDependencyCollector.Collect(entry, flow)).OfType<EntryPointAnalysisResult>(),
+        ]);
         var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout) { IgnoresUnresolvedCalls = true };
         var skipped = classifier.Packages.FindSkippedSetup();
         return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph, skipped));

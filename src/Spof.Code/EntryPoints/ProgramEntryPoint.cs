@@ -76,9 +76,6 @@ internal sealed record EntryDependency(
     /// <summary>The most demanding operation of the calls.</summary>
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
 
-    /// <summary>True if the method of a call shows that it changes data.</summary>
-    public bool IsKnownWrite { get; init; }
-
     /// <inheritdoc cref="ProgramEntryDependency.IsAlternative"/>
     public bool IsAlternative { get; init; }
 }
@@ -91,4 +88,8 @@ internal sealed record EntryPointAnalysisResult(
     ProgramEntryPoint Entry,
     IReadOnlyList<EntryDependency> Dependencies,
     IReadOnlyList<(string Reason, SyntaxNode Location, UnresolvedTarget Target)> UnresolvedCalls
-);
+)
+{
+    /// <inheritdoc cref="ProgramEntry.WritesAt"/>
+    public SyntaxNode? Write { get; init; }
+}

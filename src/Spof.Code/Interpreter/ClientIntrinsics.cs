@@ -481,12 +481,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var table = scope.Graph.Dependencies;
         var failure = FindFailureResult(call, connection, table.Models);
         var remote = HttpClientIntrinsics.WithRequestDetails(
-            new(connection, call.Syntax)
-            {
-                FailureResult = failure,
-                Operation = GetOperation(call, connection, scope),
-                IsKnownWrite = SpofAnalyzers.Rules.StoreWrites.IsWriteMethodOfClient(call.Name),
-            },
+            new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection, scope) },
             call,
             scope
         );

@@ -271,23 +271,6 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         }
 
         MergeOutage(summary, outage, details, condition);
-        if (details.IsKnownWrite)
-        {
-            MarkAsWrite(
-                summary,
-                summary.Outages.ContainsKey(outage) ? outage : outage with { MaxStrength = CallDependencyStrength.Hard }
-            );
-        }
-    }
-
-    /// <summary>Keeps a write whose path was merged into that of another call, or is covered by a stronger outage.</summary>
-    private void MarkAsWrite(NodeSummary summary, Outage outage)
-    {
-        if (summary.Outages.TryGetValue(outage, out var details) && !details.IsKnownWrite)
-        {
-            summary.LastChangeVersion = ++_version;
-            summary.Outages[outage] = details with { IsKnownWrite = true, Version = _version };
-        }
     }
 
     /// <summary>Adds a path to an outage of a node, unless a stronger one covers it.</summary>
@@ -331,13 +314,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
         // An unconditional path is the better evidence.
         var evidence = condition.IsTrue ? details : existing;
-        outages[outage] = evidence with
-        {
-            Condition = merged,
-            LocalCondition = localCondition,
-            Version = version,
-            IsKnownWrite = existing.IsKnownWrite,
-        };
+        outages[outage] = evidence with { Condition = merged, LocalCondition = localCondition, Version = version };
     }
 
     private static bool IsShorterEvidence(OutageDetails details, Condition condition, OutageDetails existing) =>
@@ -428,7 +405,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
                 {
                     Operation = remote.Operation,
                 },
-                new OutageDetails(target.Condition, Path: null, Reason: null) { IsKnownWrite = remote.IsKnownWrite }
+                new OutageDetails(target.Condition, Path: null, Reason: null)
             );
     }
 

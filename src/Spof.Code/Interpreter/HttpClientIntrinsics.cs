@@ -136,21 +136,32 @@ internal static class HttpClientIntrinsics
             );
         if (routeAttribute is { } attribute)
         {
-            return remote with { Route = GetRoute(attribute.GetName(), attribute.ToCall(scope.Graph)[0]) };
+            var template = attribute.ToCall(scope.Graph)[0];
+            return remote with { Verb = attribute.GetName(), Route = GetRoute(attribute.GetName(), template) };
         }
 
         if (call[0] is Instance { Type.Name: "HttpRequestMessage" } request)
         {
             var url = request.FindMember("RequestUri") ?? request.Origin?[1];
             var method = request.FindMember("Method") ?? request.Origin?[0];
-            return remote with { Url = url, Route = GetRoute(method?.AsString, url) };
+            return remote with { Verb = method?.AsString, Url = url, Route = GetRoute(method?.AsString, url) };
         }
 
         var verb = Array.Find(HttpVerbs.All, name => call.Name.StartsWith(name, StringComparison.Ordinal));
         var isHttpClient =
             call.ReceiverType?.FindLibraryType("HttpClient") is not null
             || (call.Receiver as Instance)?.Type?.Name == "HttpClient";
-        return isHttpClient ? remote with { Url = call[0], Route = GetRoute(verb, call[0]) } : remote;
+        return isHttpClient
+            ? remote with
+            {
+                Verb = verb,
+                Url = call[0],
+                Route = GetRoute(verb, call[0]),
+            }
+            : remote with
+            {
+                Verb = verb,
+            };
     }
 
     /// <summary>Runs the message handlers of a client.</summary>

@@ -198,6 +198,7 @@ internal static class ProgramEntryPointMapper
         {
             When = [.. result.Entry.Condition.GetConjunctions().Select(ToModel).OfType<SettingCondition>()],
             IsRepeated = result.Entry.IsRepeated,
+            WritesAt = result.Write is null ? null : evidencePool.GetEvidence(result.Write).At,
         };
 
     private static ProgramEntryDependency ToModel(
@@ -222,7 +223,6 @@ internal static class ProgramEntryPointMapper
             IsOfIntegration = dependency.IsOnlyInAspireHealthCheck,
             IsLibraryUse = dependency.IsLibraryUse,
             EndsProcess = dependency.EndsProcess,
-            IsKnownWrite = dependency.IsKnownWrite,
             TakesLock = dependency.Operation == StoreOperation.Lock,
             IsAlternative = dependency.IsAlternative,
         };

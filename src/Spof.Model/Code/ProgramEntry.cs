@@ -57,6 +57,12 @@ public sealed record ProgramEntry(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRepeated { get; init; }
 
+    /// <summary>
+    /// For a route or gRPC method, a call with which its handler changes a store, a file or a queue; null if none was found.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SourcePosition? WritesAt { get; init; }
+
     /// <summary>Returns the unresolved calls that may hide the work of a request, message or job.</summary>
     public IEnumerable<UnknownFact> GetUnresolvedWork() =>
         Unknowns.Where(call =>
@@ -131,10 +137,6 @@ public sealed record ProgramEntryDependency(
     /// <summary>True if the call takes a lock, which only one server may grant.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool TakesLock { get; init; }
-
-    /// <summary>True if the method of a call shows that it changes data. Any other call may do so too.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsKnownWrite { get; init; }
 
     /// <summary>
     /// In a JSON result with a long call path, the indexes in <see cref="CodeProject.CallSites"/> of the steps between the two in

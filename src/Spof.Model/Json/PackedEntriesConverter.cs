@@ -74,6 +74,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Pack(entry.Unknowns, Pack);
             Pack(entry.When, Pack);
             Write(entry.IsRepeated);
+            Pack(entry.WritesAt);
         }
 
         private void Pack(SettingCondition? condition)
@@ -105,7 +106,6 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Write(dependency.IsAlternative);
             Write(dependency.EndsProcess);
             Write(dependency.TakesLock);
-            Write(dependency.IsKnownWrite);
             Write(dependency.IsFallback);
             Write(dependency.FailsOnTimeout);
         }
@@ -199,6 +199,7 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             {
                 When = ReadArray(() => ReadCondition()!),
                 IsRepeated = ReadBoolean(),
+                WritesAt = ReadPosition(),
             };
 
         private UnknownFact ReadUnknownFact() => new(What: ReadSharedString()!, Reason: ReadSharedString()!, At: ReadPosition());
@@ -230,7 +231,6 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
                 IsAlternative = ReadBoolean(),
                 EndsProcess = ReadBoolean(),
                 TakesLock = ReadBoolean(),
-                IsKnownWrite = ReadBoolean(),
                 IsFallback = ReadBoolean(),
                 FailsOnTimeout = ReadBoolean(),
             };

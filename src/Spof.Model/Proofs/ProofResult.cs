@@ -119,6 +119,9 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
     /// <summary>The reason why the claim was not tested; otherwise null.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>True if no request can test it, because it is about background work or the user runs without the dependency.</summary>
+    public bool IsOutOfScope { get; init; }
+
     /// <summary>How often the request calls the dependency.</summary>
     public CallFrequency Calls { get; init; }
 
@@ -130,6 +133,9 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
 
     /// <summary>The location of the request in an <c>.http</c> file; null for a default request.</summary>
     public SourcePosition? RequestAt { get; init; }
+
+    /// <summary>True if an outcome decided the claim.</summary>
+    public bool IsDecided => Verdict is not (ClaimVerdict.NotTested or ClaimVerdict.Unanswered);
 
     /// <summary>True if something fails that the scan predicted to work, or if a program unexpectedly does not recover.</summary>
     public bool IsUnexpectedFailure =>
@@ -196,15 +202,28 @@ public sealed record ProofResult(
             return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";
         }
 
-        if (Claims.All(claim => claim.Verdict is ClaimVerdict.NotTested or ClaimVerdict.Unanswered))
+        if (!Claims.Any(claim => claim.IsDecided))
         {
             return "No claim was tested.";
         }
 
-        var hasWorkingCall = Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
-        return hasWorkingCall || Traces.All(trace => trace.Outcome.IsSuccess)
-            ? null
-            : "Each request that may call a dependency fails without an outage.";
+        var untested = Claims
+            .GroupBy(claim => claim.Dependency)
+            .Where(HasOnlyUntestedRoutes)
+            .Select(claims => claims.Key)
+            .ToList();
+        return untested.Count == 0 ? null : $"No route that calls {Phrases.FormatList(untested)} was tested.";
+    }
+
+    /// <summary>Probes, the start, and routes that work without calling the dependency say nothing about the routes that call it.</summary>
+    private static bool HasOnlyUntestedRoutes(IEnumerable<Claim> claims)
+    {
+        var routes = claims
+            .Where(claim => claim is { Probe: ProbeKind.None, IsOutOfScope: false })
+            .Where(claim => claim.Subject is not (Claim.StartupSubject or Claim.ProcessSubject))
+            .Where(claim => claim is not { Calls: CallFrequency.Never, IsDecided: true, Outcome.IsSuccess: true })
+            .ToList();
+        return routes.Count > 0 && !routes.Exists(claim => claim.IsDecided);
     }
 }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -71,6 +72,43 @@ internal sealed partial class LocalConfiguration
 
     /// <summary>Returns the value of a key or environment variable; null if it is missing or empty.</summary>
     public string? Find(string key) => _values.GetValueOrDefault(ConfigurationKey.Normalize(key)) is [_, ..] value ? value : null;
+
+    /// <summary>Returns the first key of an address that has a local value, or else its first key.</summary>
+    public string? FindKey(CodeAddress address)
+    {
+        for (var candidate = address; candidate?.Key is { } key; candidate = candidate.Otherwise)
+        {
+            if (Find(key) is not null)
+            {
+                return key;
+            }
+        }
+
+        return address.Key;
+    }
+
+    /// <summary>
+    /// Returns the key that holds the port for a host key, such as <c>RabbitMq:Port</c> or <c>DB_PORT</c>; null if there is none.
+    /// </summary>
+    public string? FindPortKey(string hostKey)
+    {
+        var normalized = ConfigurationKey.Normalize(hostKey);
+        var sectionLength = normalized.LastIndexOf(':') + 1;
+        var candidates = Enumerable
+            .Range(sectionLength, normalized.Length - sectionLength + 1)
+            .Reverse()
+            .Select(length => normalized[..length] + "Port");
+
+        // An environment variable must keep its case.
+        return candidates
+            .Where(key => ushort.TryParse(Find(key), CultureInfo.InvariantCulture, out _))
+            .Where(key => key.Length > "Port".Length || normalized.Equals("Host", StringComparison.OrdinalIgnoreCase))
+            .Select(key => Values.Keys.First(other => other.Equals(key, StringComparison.OrdinalIgnoreCase)))
+            .FirstOrDefault();
+    }
+
+    public int? FindPort(string hostKey) =>
+        FindPortKey(hostKey) is { } key ? int.Parse(Find(key)!, CultureInfo.InvariantCulture) : null;
 
     /// <summary>Masks the configured values in a text of the program, and anything else that looks like a secret.</summary>
     public string Redact(string text)

@@ -1,20 +1,14 @@
-using Spof.Proving.Network;
 using Spof.Proving.Requests;
 
 namespace Spof.Proving.Planning;
 
-/// <summary>Describes a plan before anything runs, and finds the servers that are missing.</summary>
+/// <summary>Describes a plan before anything runs.</summary>
 internal static class PlanDescriber
 {
-    /// <summary>Returns the rows of the plan, and one error for each server that does not accept connections.</summary>
-    public static async Task<(List<(string Label, string Text)> Rows, List<string> Errors)> DescribeAsync(
-        ProofPlan plan,
-        IReadOnlyList<PlannedRequest> requests,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Returns the rows of the plan.</summary>
+    public static List<(string Label, string Text)> Describe(ProofPlan plan, IReadOnlyList<PlannedRequest> requests)
     {
         List<(string, string)> rows = [.. plan.Programs.Select(program => ("run", $"{program.Name} ({program.Project.Path})"))];
-        var errors = new List<string>();
         foreach (var dependency in plan.Dependencies.Where(dependency => dependency.Program is null))
         {
             if (dependency.Stub is { } stub)
@@ -29,19 +23,12 @@ internal static class PlanDescriber
 
             foreach (var server in plan.GetServers(dependency))
             {
-                var description = $"{dependency.Name} at {server.Host}:{server.Port}";
-                var isRunning = await Loopback.CanConnectAsync(server, cancellationToken);
-                rows.Add((isRunning ? "use" : "missing", description));
-                if (!isRunning && dependency.Technology.IsWeb)
-                {
-                    // Developers rarely run every service that a program calls.
-                    dependency.UntestableReason ??=
-                        $"it does not run; start it, or add it to 'stubs' in {ProofSettings.FileName}";
-                }
-                else if (!isRunning)
-                {
-                    errors.Add($"Start {description}, or set its address or 'none' under 'servers' in {ProofSettings.FileName}.");
-                }
+                rows.Add(
+                    (
+                        plan.MissingServers.Contains(server) ? "missing" : "use",
+                        $"{dependency.Name} at {server.Host}:{server.Port}"
+                    )
+                );
             }
         }
 
@@ -49,16 +36,41 @@ internal static class PlanDescriber
             plan.Dependencies.Where(d => d.UntestableReason is not null).Select(d => ("skip", $"{d.Name}: {d.UntestableReason}"))
         );
         rows.AddRange(plan.Programs.SelectMany(DescribeClientsWithoutRelay).Distinct().Select(text => ("skip", text)));
+        rows.AddRange(
+            plan.Programs.Where(_ => !plan.Settings.AllowsWrites)
+                .Select(program => DescribeWritingRoutes(program, requests))
+                .OfType<string>()
+                .Select(text => ("skip", text))
+        );
         var otherTargets = plan.System.AnalyzedTargets.Where(target =>
             target.Programs.ExceptBy(plan.Target.Programs.Select(program => program.Id), program => program.Id).Any()
         );
         rows.AddRange(otherTargets.Select(target => ("skip", $"the programs of {target.Id}; select them with --target")));
         rows.AddRange(plan.AllowedHosts.Select(host => ("allow", host)));
-        var writeCount = requests.Count(request => request.Definition.Method is not ("GET" or "HEAD"));
+        var writeCount = requests.Count(request =>
+            request.Definition.Method is not ("GET" or "HEAD")
+            || (request.Entry is { } entry && RouteWrites.Find(request.Program, entry) is not null)
+        );
         rows.Add(
             ("send", $"{Phrases.FormatCount(requests.Count, "request", "requests")}, repeatedly; {writeCount} may change data")
         );
-        return (rows, errors);
+        return rows;
+    }
+
+    private static string? DescribeWritingRoutes(PlannedProgram program, IReadOnlyList<PlannedRequest> requests)
+    {
+        var routes = program
+            .Project.Entries.Except(requests.Select(request => request.Entry).OfType<ProgramEntry>())
+            .Where(entry => RoutePattern.FromEntry(entry) is { IsSafe: true } && RouteWrites.Find(program, entry) is not null)
+            .ToList();
+        if (routes.Count == 0)
+        {
+            return null;
+        }
+
+        var names = Phrases.FormatList(routes.Select(entry => entry.Name), 3);
+        return $"{names} of {program.Name}, which may write ({RouteWrites.Find(program, routes[0])}); "
+            + $"write a request, or set 'allowWrites: true' in {ProofSettings.FileName}";
     }
 
     private static IEnumerable<string> DescribeClientsWithoutRelay(PlannedProgram program)

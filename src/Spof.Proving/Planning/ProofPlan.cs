@@ -90,8 +90,8 @@ internal sealed class PlannedProgram(
     /// <summary>The dependency that each client in the code calls, by the ID of the <see cref="CodeDependency"/>.</summary>
     public Dictionary<string, PlannedDependency> DependenciesByClient { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The routes of the requests with <c>@skip</c>.</summary>
-    public HashSet<ProgramEntry> SkippedRoutes { get; } = [];
+    /// <summary>The routes that no default request may reach, because they write or have <c>@skip</c>.</summary>
+    public HashSet<ProgramEntry> ExcludedRoutes { get; } = [];
 
     /// <summary>The keys that hold the address of a server and have no local value.</summary>
     public List<string> MissingKeys { get; } = [];
@@ -103,19 +103,6 @@ internal sealed class PlannedProgram(
         Loopback.Contains(host)
             ? Configuration.LaunchPorts.Contains(port ?? 0)
             : host.Equals(Name, StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>Determines whether the scan found a call with which a route changes data. Filling a cache does not count.</summary>
-    public bool IsKnownToWrite(ProgramEntry entry) =>
-        entry.Needs.Any(need =>
-            Server.FindByName(
-                Project.Dependencies.FirstOrDefault(client => client.Id == need.Dependency)?.Technology ?? ""
-            ) switch
-            {
-                { Kind: ServerKind.Cache } => false,
-                { IsWeb: true } => need.Route?.Split(' ')[0] is "PUT" or "PATCH" or "DELETE",
-                _ => need.IsKnownWrite,
-            }
-        );
 
     public bool Calls(PlannedDependency dependency) => Connections.Exists(connection => connection.Dependency == dependency);
 }
@@ -138,6 +125,9 @@ internal sealed record ProofPlan(
 {
     /// <summary>The content of <c>prove.yml</c>.</summary>
     public required ProofSettings Settings { get; init; }
+
+    /// <summary>The user's servers that do not accept connections.</summary>
+    public ImmutableArray<DnsEndPoint> MissingServers { get; init; } = [];
 
     /// <summary>Returns the addresses of the user's servers for a dependency.</summary>
     public IEnumerable<DnsEndPoint> GetServers(PlannedDependency dependency) =>

@@ -46,13 +46,40 @@ internal sealed class ProofPlanner
         return new ProofPlanner(system, target, settings).CreatePlan(root, allowedHosts);
     }
 
+    /// <summary>Connects to each server of a plan. A missing web service is skipped, and any other missing server is an error.</summary>
+    public static async Task<ProofPlan> CheckServersAsync(ProofPlan plan, CancellationToken cancellationToken)
+    {
+        var servers = plan.Dependencies.SelectMany(plan.GetServers, (dependency, server) => (dependency, server));
+        foreach (var (dependency, server) in servers)
+        {
+            if (await Loopback.CanConnectAsync(server, cancellationToken))
+            {
+                continue;
+            }
+
+            plan = plan with { MissingServers = plan.MissingServers.Add(server) };
+            if (dependency.Technology.IsWeb)
+            {
+                // Developers rarely run every service that a program calls.
+                dependency.UntestableReason ??= $"it does not run; start it, or add it to 'stubs' in {ProofSettings.FileName}";
+                continue;
+            }
+
+            var error =
+                $"Start {dependency.Name} at {server.Host}:{server.Port}, or set its address or 'none' under 'servers' in {ProofSettings.FileName}.";
+            plan = plan with { Errors = plan.Errors.Add(error) };
+        }
+
+        return plan;
+    }
+
     private ProofPlan CreatePlan(ScanRoot root, ImmutableArray<string> allowedHosts)
     {
         AddPrograms(root);
         var errors = new List<string>();
         foreach (var program in _programs)
         {
-            AddConnections(program, new(program, _settings, allowedHosts, errors));
+            AddConnections(program, new(program, _settings, new AddressPolicy(program, _settings, allowedHosts, errors)));
         }
 
         var used = _dependencies.Values.Where(dependency =>

@@ -33,9 +33,15 @@ internal sealed record ProofSettings
     /// <summary>The values of route and query parameters in default requests, by name.</summary>
     public ImmutableDictionary<string, string> Parameters { get; init; } = [];
 
+    /// <summary>True if the GET routes that may change data get default requests too.</summary>
+    public bool AllowsWrites { get; init; }
+
     /// <summary>The services that are not started.</summary>
     public ImmutableArray<string> Excluded { get; init; } = [];
 
     /// <summary>The component names that the file uses, with their locations.</summary>
     public ImmutableArray<(string Name, SourcePosition At)> UsedNames { get; init; } = [];
+
+    /// <summary>Determines whether the programs run without a dependency, because its server is <c>none</c>.</summary>
+    public bool IsTurnedOff(string dependency) => Servers.TryGetValue(dependency, out var server) && server is null;
 }

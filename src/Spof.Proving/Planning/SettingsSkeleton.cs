@@ -43,6 +43,9 @@ internal static class SettingsSkeleton
             "",
             "# A test issuer replaces the identity provider, and signs in a user with these roles and scopes.",
             $"{(byIsIdentityProvider.Contains(true) ? "" : "# ")}signIn: {{ roles: [], scopes: [] }}",
+            "",
+            "# Also call the GET routes that may change data. Set it only if you can restore the data of your servers.",
+            "# allowWrites: true",
         ]);
 
         // Names come from scanned files. A line break in one must not end a comment.

@@ -20,7 +20,7 @@ internal sealed class RequestCandidates
     {
         (_request, _operation, _values) = (request, operation, values);
         Route = new(request.Definition.Method, request.Target);
-        _parameters = Route.Parameters.ConvertAll(parameter => (AddConstraintArguments(parameter), ParameterLocation.Path));
+        _parameters = Route.Parameters.ConvertAll(parameter => (parameter, ParameterLocation.Path));
         if (values.IsConfigured(ParameterValues.ApiVersionParameter))
         {
             Add(new(ParameterValues.ApiVersionParameter, "", Route.ShortestPath), ParameterLocation.Query);
@@ -88,23 +88,12 @@ internal sealed class RequestCandidates
         var rivals =
             from entry in program.Project.Entries
             let extraParameters = entry.Name.Count('{') - _request.RouteName.Count('{')
-            let isOffLimits = program.SkippedRoutes.Contains(entry) || program.IsKnownToWrite(entry)
             where entry != _request.Entry && !entry.Name.Contains("{*", StringComparison.Ordinal)
-            where extraParameters < 0 || (extraParameters == 0 && isOffLimits)
+            where extraParameters < 0 || (extraParameters == 0 && program.ExcludedRoutes.Contains(entry))
             select entry;
         return candidate.Probe == ProbeKind.None
             && RoutePattern.FindEntry(rivals, Route.Method, candidate.Target.Split('?')[0]) is not null;
     }
-
-    /// <summary>Returns a parameter with the arguments of its constraints, which only the line of its declaration has.</summary>
-    private RouteParameter AddConstraintArguments(RouteParameter parameter) =>
-        new RoutePattern(Route.Method, _request.Entry?.At?.Text ?? "").Parameters.Find(other => other.Name == parameter.Name)
-            is { } declared
-            ? parameter with
-            {
-                Constraints = declared.Constraints + parameter.Constraints,
-            }
-            : parameter;
 
     private void Add(RouteParameter parameter, ParameterLocation location)
     {

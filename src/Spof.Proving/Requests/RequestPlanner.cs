@@ -47,11 +47,9 @@ internal static partial class RequestPlanner
 
     /// <summary>Returns the requests in the order in which they are first sent.</summary>
     /// <exception cref="SettingsException">A request is not for a started program, or refers to a missing request.</exception>
-    public static List<PlannedRequest> CreateRequests(
-        ImmutableArray<PlannedProgram> programs,
-        IReadOnlyList<RequestDefinition> definitions
-    )
+    public static List<PlannedRequest> CreateRequests(ProofPlan plan, IReadOnlyList<RequestDefinition> definitions)
     {
+        var programs = plan.Programs;
         var requests = new List<PlannedRequest>();
         foreach (var definition in definitions.Where(definition => !definition.IsSkipped))
         {
@@ -65,29 +63,30 @@ internal static partial class RequestPlanner
         foreach (var program in programs)
         {
             var own = written.FindAll(request => request.Program == program);
+            program.ExcludedRoutes.UnionWith(
+                own.Where(other => other.Definition.IsSkipped).Select(other => other.Entry).OfType<ProgramEntry>()
+            );
+            program.ExcludedRoutes.UnionWith(
+                program.Project.Entries.Where(entry =>
+                    !plan.Settings.AllowsWrites && RouteWrites.Find(program, entry) is not null
+                )
+            );
             var defaults = CreateDefaultRequests(program)
                 .Where(request =>
                     !own.Exists(other => request.Entry is null ? other.Target == request.Target : other.Entry == request.Entry)
                 );
             requests.AddRange(defaults);
-            program.SkippedRoutes.UnionWith(
-                own.Where(other => other.Definition.IsSkipped).Select(other => other.Entry).OfType<ProgramEntry>()
-            );
         }
 
         return requests;
     }
-
-    /// <summary>Returns false for a route that may change data, such as a link that deletes the item with some ID.</summary>
-    public static bool GetsDefaultRequest(PlannedProgram program, ProgramEntry entry, RoutePattern route) =>
-        route.IsSafe && (entry.Kind == EntryKind.Health || !program.IsKnownToWrite(entry));
 
     private static List<PlannedRequest> CreateDefaultRequests(PlannedProgram program)
     {
         var requests = (
             from entry in program.Project.Entries
             let route = RoutePattern.FromEntry(entry)
-            where route is not null && GetsDefaultRequest(program, entry, route)
+            where route is { IsSafe: true } && !program.ExcludedRoutes.Contains(entry)
             select new PlannedRequest(new(route.Method, route.ShortestPath), program, route.ShortestPath) { Entry = entry }
         ).ToList();
         if (

@@ -12,7 +12,7 @@ internal static class RequestSkeleton
 {
     private const int MaxExampleDepth = 4;
 
-    /// <summary>Returns the text of the file. It has a request with <c>@skip</c> for each route that may change data.</summary>
+    /// <summary>Returns the text of the file. It has a request with <c>@skip</c> for each route but those with GET or HEAD.</summary>
     public static string Format(IEnumerable<PlannedProgram> programs, ILookup<PlannedProgram, OpenApiDocument> documents)
     {
         var text = new StringBuilder();
@@ -23,7 +23,7 @@ internal static class RequestSkeleton
             var operations = OpenApiOperations.GroupByEntry(program.Project.Entries, documents[program]);
             foreach (var entry in program.Project.Entries)
             {
-                if (RoutePattern.FromEntry(entry) is { } route && !RequestPlanner.GetsDefaultRequest(program, entry, route))
+                if (RoutePattern.FromEntry(entry) is { IsSafe: false } route)
                 {
                     text.Append(FormatRequest(program, route, operations[entry].FirstOrDefault()));
                 }

@@ -203,13 +203,15 @@ internal sealed class ProofRunner(
         {
             At = route.At,
             Reason = DescribeMissingRequest(program, entry),
+            IsOutOfScope = entry.Kind.IsBackground() || plan.Settings.IsTurnedOff(dependency.Name),
         };
 
-    private static string DescribeMissingRequest(PlannedProgram program, ProgramEntry entry) =>
+    private string DescribeMissingRequest(PlannedProgram program, ProgramEntry entry) =>
         RoutePattern.FromEntry(entry) switch
         {
             _ when entry.Kind.IsBackground() => "it runs in the background",
-            { IsSafe: true } when program.IsKnownToWrite(entry) => "it writes, and no working request of yours leads to it",
+            { IsSafe: true } when !plan.Settings.AllowsWrites && RouteWrites.Find(program, entry) is not null =>
+                "it may write, and no working request of yours leads to it",
             _ => "no working request leads to it",
         };
 

@@ -156,7 +156,7 @@ internal sealed class ProveCommand
         var definitions = files.ReadRequests(parsed.GetValue(_requests) ?? []);
         var progress = new ProgressLine(_stderr, enabled: !_scan.IsSilent(parsed));
         var plan = await CreatePlanAsync(request, files, GetAllowedHosts(parsed), progress, cancellationToken);
-        var requests = RequestPlanner.CreateRequests(plan.Programs, definitions);
+        var requests = RequestPlanner.CreateRequests(plan, definitions);
         var options = CreateOptions(parsed, plan, files, cancellationToken);
         if (options.Routes is { IsEmpty: true })
         {
@@ -165,7 +165,9 @@ internal sealed class ProveCommand
             return (int)ExitCode.Passed;
         }
 
-        if (!await ShowPlanAsync(plan, files, requests, cancellationToken))
+        plan = await ProofPlanner.CheckServersAsync(plan, cancellationToken);
+        ShowPlan(plan, files, requests);
+        if (!plan.Errors.IsEmpty)
         {
             return (int)ExitCode.Failure;
         }
@@ -178,7 +180,8 @@ internal sealed class ProveCommand
             requests,
             files.ReadOpenApiDocuments
         );
-        result = result with { EarlierShortOutageFailures = ShortOutageHistory.Update(request, result) };
+        var earlierFailures = ShortOutageHistory.Update(CacheLocation.GetCacheFolder(request.Root), request.Folder, result);
+        result = result with { EarlierShortOutageFailures = earlierFailures };
         WriteReport(parsed, new(result, options.IsTraceOnly));
         if (!options.IsTraceOnly && files.WriteObservations(plan, result) is > 0 and var count)
         {
@@ -248,21 +251,16 @@ internal sealed class ProveCommand
         };
     }
 
-    /// <returns>False if the plan cannot run.</returns>
-    private async Task<bool> ShowPlanAsync(
-        ProofPlan plan,
-        ProofFiles files,
-        List<PlannedRequest> requests,
-        CancellationToken cancellationToken
-    )
+    private void ShowPlan(ProofPlan plan, ProofFiles files, List<PlannedRequest> requests)
     {
-        var (rows, missingServers) = await PlanDescriber.DescribeAsync(plan, requests, cancellationToken);
+        var rows = PlanDescriber.Describe(plan, requests);
         rows.AddRange(files.FindInvalidOpenApiFiles(plan).Select(path => ("ignore", $"{path}: not a valid OpenAPI document")));
         _stderr.WriteLine("Plan:");
         rows.ForEach(row => _stderr.WriteLine($"  {row.Label, -8}{SafeText.MakeSafe(row.Text, 2000)}"));
-        List<string> errors = [.. plan.Errors, .. missingServers];
-        errors.ForEach(error => _stderr.WriteLine("spof: " + SafeText.MakeSafe(error, 2000)));
-        return errors.Count == 0;
+        foreach (var error in plan.Errors)
+        {
+            _stderr.WriteLine("spof: " + SafeText.MakeSafe(error, 2000));
+        }
     }
 
     /// <exception cref="UserError">There is no terminal to ask on.</exception>

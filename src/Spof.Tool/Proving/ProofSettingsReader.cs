@@ -32,7 +32,8 @@ internal static partial class ProofSettingsReader
             "exclude",
             "signIn",
             "headers",
-            "parameters"
+            "parameters",
+            "allowWrites"
         );
         var environment = GetOptionalString(root, "environment");
         if (environment is not null && !EnvironmentName.IsMatch(environment))
@@ -56,6 +57,7 @@ internal static partial class ProofSettingsReader
             SignIn = root?["signIn"] is { } signIn ? ParseUser(signIn) : null,
             Headers = ParseValues(root, "headers"),
             Parameters = ParseValues(root, "parameters"),
+            AllowsWrites = GetBoolean(root, "allowWrites") ?? false,
             Excluded = excluded,
             UsedNames =
             [

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
-using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Proving;
 
@@ -9,20 +8,23 @@ namespace Spof.Tool.Proving;
 internal static class ShortOutageHistory
 {
     /// <summary>Stores the outcomes of a run.</summary>
+    /// <param name="cache">The cache folder; null if the cache is off.</param>
+    /// <param name="folder">The scanned folder.</param>
+    /// <param name="result">The run.</param>
     /// <returns>By dependency, the number of the tested routes that failed the last time; empty without a usable cache.</returns>
-    public static ImmutableDictionary<string, int> Update(ScanRequest request, ProofResult result)
+    public static ImmutableDictionary<string, int> Update(string? cache, string folder, ProofResult result)
     {
         var tested = result
             .Claims.Where(claim => claim is { Phase: ProofPhase.ShortOutage, Verdict: not ClaimVerdict.NotTested })
             .ToList();
-        if (tested.Count == 0 || CacheLocation.GetCacheFolder(request.Root) is not { } cache)
+        if (tested.Count == 0 || cache is null)
         {
             return [];
         }
 
         try
         {
-            var path = Path.Join(Directory.CreateDirectory(cache).FullName, $"prove-{Hash(request.Folder)}");
+            var path = Path.Join(Directory.CreateDirectory(cache).FullName, $"prove-{Hash(folder)}");
             var earlier = File.Exists(path) ? File.ReadAllLines(path) : [];
             var failed = tested.Where(claim => !claim.Outcome!.IsSuccess);
             File.WriteAllLines(path, earlier.Except(tested.Select(GetKey)).Union(failed.Select(GetKey)));

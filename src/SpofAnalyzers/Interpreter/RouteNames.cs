@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace SpofAnalyzers.Interpreter;
 
@@ -6,6 +7,9 @@ namespace SpofAnalyzers.Interpreter;
 internal static class RouteNames
 {
     public const string HandlerQueryPrefix = "?handler=";
+
+    /// <summary>The arguments of constraints such as <c>min(1)</c> and <c>length(2,64)</c>.</summary>
+    private static readonly Regex NumericArguments = new(@"\G\(-?\d{1,4}(, ?\d{1,4})?\)");
 
     /// <summary>Joins two templates with one slash between them and one before.</summary>
     public static string Join(string first, string second) =>
@@ -16,7 +20,7 @@ internal static class RouteNames
             ? name.Substring(0, name.Length - suffix.Length)
             : name;
 
-    /// <summary>Removes possible secrets: non-word segments, the query, and the defaults and arguments of parameters.</summary>
+    /// <summary>Removes possible secrets: non-word segments, the query, and the defaults and texts of parameters.</summary>
     public static string Redact(string name)
     {
         var handlerQueryStart = name.IndexOf(HandlerQueryPrefix, StringComparison.Ordinal);
@@ -45,13 +49,25 @@ internal static class RouteNames
             ? text
             : UrlPathRedactor.RedactRouteSegment(text, followsKeyword);
 
+    /// <summary>Returns the index of the closing brace, the default, or the first argument that is not a short number; -1 if none.</summary>
+    private static int FindEndOfReadablePart(string segment, int parameterStart)
+    {
+        var end = segment.IndexOfAny(['}', '(', '='], parameterStart);
+        while (end >= 0 && NumericArguments.Match(segment, end) is { Success: true } arguments)
+        {
+            end = segment.IndexOfAny(['}', '(', '='], end + arguments.Length);
+        }
+
+        return end;
+    }
+
     private static string RedactSegment(string segment, bool followsKeyword)
     {
         var redacted = new StringBuilder();
         var position = 0;
         for (var parameterStart = segment.IndexOf('{'); parameterStart >= 0; parameterStart = segment.IndexOf('{', position))
         {
-            var end = segment.IndexOfAny(['}', '(', '='], parameterStart);
+            var end = FindEndOfReadablePart(segment, parameterStart);
             redacted.Append(RedactPrefix(segment.Substring(position, parameterStart - position), followsKeyword));
             redacted.Append(segment, parameterStart, end < 0 ? 1 : end - parameterStart).Append('}');
 

@@ -304,6 +304,16 @@ public sealed class RouteTests
         );
 
     [Fact]
+    public async Task A_name_keeps_the_short_numbers_in_a_constraint() =>
+        Assert.Equal(
+            "GET /a/{id:int:range(1,50):max(9)}/{s:length(2):regex}:\nGET /b/{pin:min}:\nstart-up:",
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                """app.MapGet("/a/{id:int:range(1,50):max(9)}/{s:length(2):regex(a)}", () => 1); app.MapGet("/b/{pin:min(20317754)}", () => 1);"""
+            )
+        );
+
+    [Fact]
     public async Task The_evaluation_of_circular_constants_terminates() =>
         Assert.Equal(
             "GET /{Paths.A}:\nstart-up:",

@@ -173,7 +173,7 @@ public sealed class PlanTests : IDisposable
     [Fact]
     public async Task Without_a_request_file_only_GET_routes_are_called()
     {
-        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+        var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), []);
 
         Assert.Equal(["GET /orders", "GET /orders/{id}"], requests.Select(request => request.RouteName));
     }
@@ -187,7 +187,7 @@ public sealed class PlanTests : IDisposable
             "image: shop:1\n          livenessProbe: { httpGet: { path: /ping, port: 80 } }"
         );
 
-        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+        var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), []);
 
         Assert.Equal("GET /ping", Assert.Single(requests, request => request.Probe == Spof.Model.ProbeKind.Liveness).RouteName);
     }
@@ -350,31 +350,6 @@ public sealed class PlanTests : IDisposable
     }
 
     [Theory]
-    [InlineData("return db.Set<Order>().Find(id);", true)]
-    [InlineData("return source.CreateCommand(\"a\").ExecuteScalar();", true)]
-    [InlineData("db.Remove(db.Set<Order>().Find(id)); return db.SaveChanges();", false)]
-    [InlineData("return source.CreateCommand(\"a\").ExecuteNonQuery();", false)]
-    public async Task A_GET_route_that_writes_is_not_called(string body, bool isCalled)
-    {
-        using var folder = new ProofFolder(
-            $$"""
-            builder.Services.AddNpgsql<Db>("Host=localhost");
-            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
-            var app = builder.Build();
-            app.MapGet("/orders/{id}", (int id, Db db) => { {{body}} });
-            app.Run();
-            record Order(int Id);
-            class Db(Microsoft.EntityFrameworkCore.DbContextOptions<Db> options) : Microsoft.EntityFrameworkCore.DbContext(options);
-            """,
-            "Npgsql.EntityFrameworkCore.PostgreSQL/10.0.3"
-        );
-
-        var requests = RequestPlanner.CreateRequests((await folder.CreatePlanAsync()).Programs, []);
-
-        Assert.Equal(isCalled, requests.Count == 1);
-    }
-
-    [Theory]
     [InlineData("/ops/{name}", "/ops/1")]
     [InlineData("/ops/{name}/state", "/ops/wipe/state")]
     [InlineData("/page/{n:range(50,60)}/{s:length(3)}", "/page/50/111")]
@@ -386,7 +361,7 @@ public sealed class PlanTests : IDisposable
             "app.Run",
             $"app.MapGet(\"{template}\", () => 1);\napp.MapGet(\"/ops/wipe\", () => 1);\napp.Run"
         );
-        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, []);
+        var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), []);
         var request = requests.Single(other => other.Target.Contains('{') && other.Target != "/orders/{id}");
         var values = new ParameterValues(new Dictionary<string, string>(), []);
         values.AddResponse(new("GET", "/orders"), """[{ "name": "wipe" }]""");
@@ -399,7 +374,7 @@ public sealed class PlanTests : IDisposable
     {
         ReplaceInFile("Shop/Program.cs", "app.Run", """app.MapGet("/orders/{name:alpha}", () => 1); app.Run""");
         var skipped = HttpFileParser.Parse("a.http", "# @skip\nGET {{shop}}/orders/1");
-        var requests = RequestPlanner.CreateRequests((await CreatePlanAsync()).Programs, skipped);
+        var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), skipped);
         var request = Assert.Single(requests, other => other.Target.Contains('{'));
 
         Assert.Null(new RequestCandidates(request, operation: null, new(new Dictionary<string, string>(), [])).GetNext());

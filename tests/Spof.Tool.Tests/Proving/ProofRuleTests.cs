@@ -89,22 +89,65 @@ public sealed class ProofRuleTests
         Assert.NotNull((result with { CrashedPrograms = ["worker"] }).FindInconclusiveReason(isTraceOnly: false));
     }
 
-    [Theory]
-    [InlineData(OutcomeKind.Succeeded, false)]
-    [InlineData(OutcomeKind.Failed, true)]
-    public void A_run_is_inconclusive_if_only_routes_without_calls_work(OutcomeKind kind, bool isInconclusive)
+    [Fact]
+    public void A_run_is_inconclusive_for_each_dependency_without_a_tested_route()
     {
-        var claim = new Claim("db", "shop", "GET /", ProofPhase.Refused, Prediction.Works) { Verdict = ClaimVerdict.Confirmed };
-        RequestTrace[] traces =
+        var untested = new Claim("db", "shop", "GET /orders", ProofPhase.Refused, Prediction.Fails);
+        var tested = ClaimEvaluator.Evaluate(untested with { Calls = CallFrequency.Always }, new(OutcomeKind.Failed, "500", 0));
+        var control = ClaimEvaluator.Evaluate(
+            untested with
+            {
+                Subject = "GET /",
+                Prediction = Prediction.Works,
+            },
+            new(OutcomeKind.Succeeded, "200", 0)
+        );
+        Claim[] others =
         [
-            new("shop", "GET /", new(OutcomeKind.Succeeded, "200", 0), [], null),
-            new("shop", "GET /orders", new(kind, "", 0), [new("db", CallFrequency.Always, IsPredicted: true)], null),
+            control,
+            tested with
+            {
+                Dependency = "cache",
+            },
+            tested with
+            {
+                Subject = Claim.StartupSubject,
+            },
+            tested with
+            {
+                Subject = "GET /health",
+                Probe = ProbeKind.Health,
+            },
         ];
 
-        Assert.Equal(
-            isInconclusive,
-            new ProofResult([.. traces], [claim], []).FindInconclusiveReason(isTraceOnly: false) is not null
-        );
+        Assert.Equal("No route that calls db was tested.", FindReason(untested));
+        Assert.Equal("No route that calls db was tested.", FindReason(tested with { Verdict = ClaimVerdict.Unanswered }));
+        Assert.Null(FindReason(untested, tested with { Subject = "GET /items" }));
+        Assert.Null(FindReason(untested with { IsOutOfScope = true }));
+        Assert.Null(FindReason());
+
+        string? FindReason(params Claim[] claims) =>
+            new ProofResult([], [.. others, .. claims], []).FindInconclusiveReason(isTraceOnly: false);
+    }
+
+    [Fact]
+    public void A_short_outage_is_compared_with_the_last_one_of_the_same_routes()
+    {
+        using var cache = new TemporaryFolder();
+
+        Assert.Equal(0, CountEarlierFailures("shop", OutcomeKind.Failed, "GET /a", "GET /b"));
+        Assert.Equal(0, CountEarlierFailures("other", OutcomeKind.Succeeded, "GET /a"));
+        Assert.Equal(1, CountEarlierFailures("shop", OutcomeKind.Succeeded, "GET /a"));
+        Assert.Equal(1, CountEarlierFailures("shop", OutcomeKind.Succeeded, "GET /a", "GET /b"));
+        Assert.Equal(0, CountEarlierFailures("shop", OutcomeKind.Succeeded, "GET /a", "GET /b"));
+
+        int CountEarlierFailures(string folder, OutcomeKind kind, params string[] routes)
+        {
+            var claims = routes.Select(route =>
+                ClaimEvaluator.Evaluate(new("db", "shop", route, ProofPhase.ShortOutage, Prediction.Fails), new(kind, "", 0))
+            );
+            return Spof.Tool.Proving.ShortOutageHistory.Update(cache.Root, folder, new([], [.. claims], [])).Values.Sum();
+        }
     }
 
     [Theory]

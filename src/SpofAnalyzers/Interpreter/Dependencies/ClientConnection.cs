@@ -66,6 +66,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
 /// <param name="Site">The syntax of the call.</param>
 internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
 {
+    /// <summary>The method of an HTTP request, in any case; null if it is unknown, and for other calls.</summary>
+    public string? Verb { get; init; }
+
     /// <summary>The URL of an HTTP request; null for other calls.</summary>
     public Value? Url { get; init; }
 
@@ -79,9 +82,6 @@ internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
 
     /// <summary>What the call does with the data of its server.</summary>
     public StoreOperation Operation { get; init; } = StoreOperation.Write;
-
-    /// <summary>True if the method of the call shows that it changes data.</summary>
-    public bool IsKnownWrite { get; init; }
 }
 
 /// <summary>Specifies what a call does with the data of its server, from the least to the most demanding.</summary>

@@ -86,7 +86,4 @@ internal readonly record struct OutageDetails(Condition Condition, CallPath? Pat
     /// A sequence number for the last change of <see cref="Condition"/>, so that callers process each change once.
     /// </summary>
     public int Version { get; init; }
-
-    /// <summary>True if the method of a failing call shows that it changes data.</summary>
-    public bool IsKnownWrite { get; init; }
 }

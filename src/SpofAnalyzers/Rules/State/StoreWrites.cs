@@ -55,15 +55,7 @@ internal static class StoreWrites
         "Enqueue",
     ];
 
-    private static readonly string[] RemovalMethodPrefixes =
-    [
-        "Delete",
-        "Remove",
-        "Drop",
-        "KeyDelete",
-        "FindOneAnd",
-        "EnsureDeleted",
-    ];
+    private static readonly string[] RemovalWords = ["Delete", "Remove", "Drop", "FindOneAnd", "Pop", "FlushDatabase"];
 
     private static readonly string[] StoreTypeSuffixes =
     [
@@ -155,7 +147,7 @@ internal static class StoreWrites
 
     /// <summary>Returns true if a method of a store's or broker's client adds, changes or removes data.</summary>
     public static bool IsWriteMethodOfClient(string name) =>
-        MethodNameVerbs.StartsWithWord(name, RemovalMethodPrefixes)
+        IsRemovalMethod(name)
         || (
             (
                 MethodNameVerbs.StartsWithWord(name, PersistenceMethodPrefixes)
@@ -164,6 +156,9 @@ internal static class StoreWrites
             && !MethodNameVerbs.StartsWithWord(name, ClientFactoryMethodPrefixes)
             && !StoreReads.IsReadMethod(name)
         );
+
+    /// <summary>Returns true if a method of a client removes data, such as <c>DeleteOne</c> or <c>HashDelete</c>.</summary>
+    public static bool IsRemovalMethod(string name) => Array.Exists(RemovalWords, word => name.Contains(word));
 
     /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
     private static bool IsInMemory(ITypeSymbol type) =>

@@ -1,0 +1,184 @@
+using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Libraries;
+using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Rules;
+
+namespace Spof.Code.EntryPoints;
+
+/// <summary>
+/// Finds the routes whose handlers change stored data. As an intrinsic, it only observes the calls that write a file or receive SQL.
+/// </summary>
+internal sealed partial class WriteFinder : IIntrinsic
+{
+    /// <summary>The connection of the observed calls. It has no server, so they stay in the call graph and cause no outage.</summary>
+    private readonly ClientConnection _observed = new([]) { TargetResolver = () => [] };
+
+    [GeneratedRegex(
+        @"(^|[;(])\s*(INSERT\s+(OR\s+\w+\s+)?INTO|UPDATE\s+\S+(\s+\w+){0,2}\s+SET|DELETE\s+FROM|MERGE\s+INTO|(TRUNCATE|DROP)\s+TABLE)\s",
+        RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex SqlWrite { get; }
+
+    [GeneratedRegex("^(Delete|Move|Replace|Write|Append|Copy|OpenWrite|Create(Text)?$)", RegexOptions.ExplicitCapture)]
+    private static partial Regex FileWriteMethod { get; }
+
+    public Value? Evaluate(EvaluatedCall call, CallScope scope)
+    {
+        if (!scope.IsStartup && (WritesFile(call) || ReceivesSqlWrite(call)))
+        {
+            scope.AddRemoteCall(new(_observed, call.Syntax));
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the results with <see cref="EntryPointAnalysisResult.Write"/>.</summary>
+    public List<EntryPointAnalysisResult> MarkWrites(List<EntryPointAnalysisResult> results)
+    {
+        var callers = FindCallers(results.Where(IsRequest).Select(result => result.Entry.Scope.Node));
+        var writes = Propagate(callers, node => FindObservedWrite(node) ?? FindRemoteWrite(node, isCacheEntry: false));
+        var cacheEntries = Propagate(callers, node => FindRemoteWrite(node, isCacheEntry: true));
+        return results.ConvertAll(result => IsRequest(result) ? result with { Write = FindWrite(result) } : result);
+
+        // A route that also calls another kind of server is assumed to fill the cache from it.
+        SyntaxNode? FindWrite(EntryPointAnalysisResult result)
+        {
+            var node = result.Entry.Scope.Node;
+            var hasOtherSource = result.Dependencies.Any(use =>
+                use.Dependency.Server.Kind != ServerKind.Cache && use.Dependency.Server != Server.OpenId
+            );
+            return writes.GetValueOrDefault(node) ?? (hasOtherSource ? null : cacheEntries.GetValueOrDefault(node));
+        }
+    }
+
+    private SyntaxNode? FindObservedWrite(CallNode node) =>
+        node.Edges.Find(edge => edge.RemoteCall?.Connection == _observed)?.RemoteCall!.Site;
+
+    private static bool IsRequest(EntryPointAnalysisResult result) =>
+        result.Entry.Category is EntryKind.Route or EntryKind.GrpcMethod;
+
+    private static bool WritesFile(EvaluatedCall call) =>
+        (call.Kind, call.DeclaringType is { IsSystem: true } type ? type.Name : null) switch
+        {
+            (CallKind.Method, nameof(File) or nameof(FileInfo) or nameof(FileSystemInfo)) => FileWriteMethod.IsMatch(call.Name)
+                || HasWriteMode(call),
+            (CallKind.Method, nameof(Directory) or nameof(DirectoryInfo)) => call.Name is "Delete" or "Move" or "MoveTo",
+            (CallKind.Construction, nameof(FileStream)) => HasWriteMode(call),
+            (CallKind.Construction, nameof(StreamWriter)) => call.FindArgument("path") is not null,
+            _ => false,
+        };
+
+    private static bool HasWriteMode(EvaluatedCall call) =>
+        call.Arguments.Any(argument =>
+            argument is { Type.Name: nameof(FileMode), Operation.ConstantValue.Value: not (int)FileMode.Open }
+        );
+
+    private static bool ReceivesSqlWrite(EvaluatedCall call) =>
+        call.DeclaringType is not { IsScalar: true } && Array.Exists(call.Arguments, argument => IsSqlWrite(argument.Value));
+
+    private static bool IsSqlWrite(Value value) =>
+        value switch
+        {
+            Constant { Content: string text } => SqlWrite.IsMatch(text),
+            TextValue text => SqlWrite.IsMatch(string.Concat(text.Parts.Select(part => (part as Constant)?.Content ?? "x"))),
+            Union union => union.Alternatives.Any(option => IsSqlWrite(option.Value)),
+            _ => false,
+        };
+
+    /// <summary>Returns a call of a client's method that changes data. A request with a route is judged by its receiver.</summary>
+    /// <param name="node">The caller.</param>
+    /// <param name="isCacheEntry">True to find only calls that add to a cache, and false to find all others.</param>
+    private static SyntaxNode? FindRemoteWrite(CallNode node, bool isCacheEntry)
+    {
+        foreach (var edge in node.Edges)
+        {
+            // A call that a library makes on its own has the registration of that library as its site.
+            if (
+                edge.RemoteCall is { Route: null, Site: InvocationExpressionSyntax site } call
+                && node.Context is not null
+                && site.Contains(edge.Location)
+                && FindMethodName(site) is { } name
+                && IsWrite(call, name)
+                && isCacheEntry == (call.Connection.Server?.Kind == ServerKind.Cache && !StoreWrites.IsRemovalMethod(name))
+            )
+            {
+                return site;
+            }
+        }
+
+        return null;
+    }
+
+    private static string? FindMethodName(InvocationExpressionSyntax call) =>
+        call.Expression switch
+        {
+            MemberAccessExpressionSyntax access => access.Name.Identifier.ValueText,
+            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
+            SimpleNameSyntax name => name.Identifier.ValueText,
+            _ => null,
+        };
+
+    /// <summary>An HTTP client also sends and executes reads, so its method name counts only if it is that of a removal.</summary>
+    private static bool IsWrite(RemoteCall call, string name) =>
+        call.Connection.Server == Server.Http
+            ? call.Verb?.ToUpperInvariant() is "POST" or "PUT" or "PATCH" or "DELETE" || StoreWrites.IsRemovalMethod(name)
+            : StoreWrites.IsWriteMethodOfClient(name);
+
+    /// <summary>Returns the callers of each node that the handlers reach.</summary>
+    private static Dictionary<CallNode, List<CallNode>> FindCallers(IEnumerable<CallNode> roots)
+    {
+        var callers = roots.Distinct().ToDictionary(root => root, _ => new List<CallNode>());
+        var pending = new Queue<CallNode>(callers.Keys);
+        while (pending.TryDequeue(out var node))
+        {
+            foreach (var edge in node.Edges)
+            {
+                if (edge.Callee is not { IsInfrastructure: false } callee)
+                {
+                    continue;
+                }
+
+                if (!callers.TryGetValue(callee, out var known))
+                {
+                    callers[callee] = known = [];
+                    pending.Enqueue(callee);
+                }
+
+                known.Add(node);
+            }
+        }
+
+        return callers;
+    }
+
+    /// <summary>Returns the nearest write for each node that reaches one.</summary>
+    private static Dictionary<CallNode, SyntaxNode> Propagate(
+        Dictionary<CallNode, List<CallNode>> callers,
+        Func<CallNode, SyntaxNode?> findOwnWrite
+    )
+    {
+        var writes = new Dictionary<CallNode, SyntaxNode>();
+        foreach (var node in callers.Keys)
+        {
+            if (findOwnWrite(node) is { } write)
+            {
+                writes[node] = write;
+            }
+        }
+
+        var pending = new Queue<CallNode>(writes.Keys);
+        while (pending.TryDequeue(out var node))
+        {
+            foreach (var caller in callers[node])
+            {
+                if (writes.TryAdd(caller, writes[node]))
+                {
+                    pending.Enqueue(caller);
+                }
+            }
+        }
+
+        return writes;
+    }
+}

@@ -1,0 +1,190 @@
+using Spof.Proving.Requests;
+
+namespace Spof.Tool.Tests.Proving;
+
+/// <summary>Tests which GET routes <c>spof prove</c> leaves to the user, because they may change data.</summary>
+public sealed class WritingRouteTests
+{
+    [Theory]
+    [InlineData("UseNpgsql(\"Host=localhost\")")]
+    [InlineData("UseSqlite(\"Data Source=shop.db\")")]
+    public async Task A_route_that_changes_a_database_is_not_called(string provider)
+    {
+        using var folder = new ProofFolder(
+            $$"""
+            builder.Services.AddDbContext<Db>(options => options.{{provider}});
+            var app = builder.Build();
+            app.MapGet("/read/{id}", (int id, Db db) => db.Set<Order>().Find(id));
+            app.MapGet("/save/{id}", (int id, Db db) => { db.Remove(new Order(id)); return db.SaveChanges(); });
+            app.MapGet("/bulk/{id}", (int id, Db db) => db.Set<Order>().Where(o => o.Id == id).ExecuteDeleteAsync());
+            app.MapGet("/query/{id}", (int id, Db db) => db.Database.SqlQuery<int>($"DELETE FROM o WHERE id = {id} RETURNING id").ToList());
+            app.MapGet("/select", (Db db) => db.Database.SqlQuery<int>($"SELECT id FROM o FOR UPDATE").ToList());
+            app.Run();
+            record Order(int Id);
+            class Db(DbContextOptions<Db> options) : DbContext(options);
+            """,
+            "Npgsql.EntityFrameworkCore.PostgreSQL/10.0.3",
+            "Microsoft.EntityFrameworkCore.Sqlite/10.0.3"
+        ).Add("Shop/Usings.cs", "global using Microsoft.EntityFrameworkCore;");
+
+        Assert.Equal(["bulk", "query", "save"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_command_is_judged_by_its_method_and_its_SQL()
+    {
+        using var folder = new ProofFolder(
+            """
+            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
+            var app = builder.Build();
+            app.MapGet("/scalar", () => source.CreateCommand("SELECT 1").ExecuteScalar());
+            app.MapGet("/execute", () => source.CreateCommand("CALL purge()").ExecuteNonQuery());
+            app.MapGet("/returning", () => source.CreateCommand("WITH d AS (UPDATE o SET a = 1 RETURNING a) TABLE d").ExecuteScalar());
+            app.MapGet("/local", () =>
+            {
+                using var connection = new Microsoft.Data.Sqlite.SqliteConnection("Data Source=shop.db");
+                var command = connection.CreateCommand();
+                command.CommandText = "delete from o";
+                return command.ExecuteScalar();
+            });
+            app.MapGet("/log", (ILogger<Program> log) => log.LogInformation("Could not delete from the list"));
+            app.Run();
+            """,
+            "Npgsql/10.0.3",
+            "Microsoft.Data.Sqlite/10.0.3"
+        );
+
+        Assert.Equal(["execute", "local", "returning"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_route_that_changes_a_file_is_not_called()
+    {
+        using var folder = new ProofFolder(
+            """
+            var app = builder.Build();
+            app.MapGet("/read/{name}", (string name) => File.ReadAllText(name));
+            app.MapGet("/open/{name}", (string name) => Results.Stream(new FileStream(name, FileMode.Open)));
+            app.MapGet("/delete/{name}", (string name) => Files.Delete(name));
+            app.MapGet("/info/{name}", (string name) => new FileInfo(name).Delete());
+            app.MapGet("/folder/{name}", (string name) => Directory.Delete(name, true));
+            app.MapGet("/truncate/{name}", (string name) => new FileStream(name, FileMode.Create).Dispose());
+            app.Run();
+            static class Files { public static void Delete(string name) => File.Delete(name); }
+            """
+        );
+
+        Assert.Equal(["delete", "folder", "info", "truncate"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task Filling_a_cache_from_another_server_is_not_a_write()
+    {
+        using var folder = new ProofFolder(
+            """
+            var redis = StackExchange.Redis.ConnectionMultiplexer.Connect("localhost:6379").GetDatabase();
+            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
+            var app = builder.Build();
+            app.MapGet("/read", () => (string)redis.StringGet("a"));
+            app.MapGet("/fill", () => redis.StringSet("a", $"{source.CreateCommand("SELECT 1").ExecuteScalar()}"));
+            app.MapGet("/reset", () => redis.StringSet("a", ""));
+            app.MapGet("/remove", () => redis.HashDelete("a", $"{source.CreateCommand("SELECT 1").ExecuteScalar()}"));
+            app.Run();
+            """,
+            "StackExchange.Redis/3.4.35",
+            "Npgsql/10.0.3"
+        );
+
+        Assert.Equal(["remove", "reset"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_request_counts_if_it_may_write_to_something_other_than_a_stub()
+    {
+        using var folder = new ProofFolder(
+            """
+            var stock = new HttpClient { BaseAddress = new Uri("http://localhost:7001") };
+            var rates = new HttpClient { BaseAddress = new Uri("https://api.exchangerate.host") };
+            var app = builder.Build();
+            app.MapGet("/read", () => stock.GetStringAsync("/items"));
+            app.MapGet("/post", () => stock.PostAsync("/items", null));
+            app.MapGet("/send", (string url) => stock.SendAsync(new HttpRequestMessage(HttpMethod.Delete, url)));
+            app.MapGet("/stub", () => rates.PostAsync("/convert", null));
+            app.MapGet("/other", () => stock.GetStringAsync("/purge"));
+            app.Run();
+            """
+        );
+        folder.Add("Stock/Stock.csproj", File.ReadAllText(folder["Shop/Shop.csproj"]));
+        folder.Add(
+            "Stock/Properties/launchSettings.json",
+            """{ "profiles": { "a": { "commandName": "Project", "applicationUrl": "http://localhost:7001" } } }"""
+        );
+        folder.Add(
+            "Stock/Program.cs",
+            """
+            var app = WebApplication.Create(args);
+            app.MapGet("/items", () => 1);
+            app.MapGet("/purge", () => File.Delete("items"));
+            app.Run();
+            """
+        );
+
+        Assert.Equal(["other", "post", "purge", "send"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_write_in_middleware_or_in_the_constructor_of_a_service_excludes_no_route()
+    {
+        using var folder = new ProofFolder(
+            """
+            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
+            builder.Services.AddSingleton<Scratch>();
+            var app = builder.Build();
+            app.Use((context, next) =>
+            {
+                source.CreateCommand("INSERT INTO visits VALUES (1)").ExecuteNonQuery();
+                return next(context);
+            });
+            app.MapGet("/read", (Scratch scratch) => 1);
+            app.MapGet("/write", () => source.CreateCommand("CALL purge()").ExecuteNonQuery());
+            app.Run();
+            class Scratch { public Scratch() => File.Delete("scratch"); }
+            """,
+            "Npgsql/10.0.3"
+        );
+
+        Assert.Equal(["write"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task The_plan_names_the_write_and_the_setting_that_allows_it()
+    {
+        using var folder = new ProofFolder(
+            """
+            var app = builder.Build();
+            app.MapGet("/purge", () => File.Delete("items"));
+            app.Run();
+            """
+        );
+        await folder.RunAsync("prove", "init");
+
+        var before = await folder.RunAsync("prove");
+        File.AppendAllText(folder[".spof/prove.yml"], "allowWrites: true");
+        var after = await folder.RunAsync("prove");
+
+        Assert.Matches(@"skip +GET /purge of \w+, which may write \(Shop/Program.cs:3\); .*allowWrites", before.Error);
+        Assert.Contains("0 requests", before.Error, StringComparison.Ordinal);
+        Assert.Contains("1 request, repeatedly; 1 may change data", after.Error, StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns the first segment of each route that gets no default request.</summary>
+    private static async Task<string[]> ListSkippedRoutesAsync(ProofFolder folder)
+    {
+        var plan = await folder.CreatePlanAsync();
+        var called = RequestPlanner.CreateRequests(plan, []).Select(request => request.Entry!);
+        var routes = plan
+            .Programs.SelectMany(program => program.Project.Entries)
+            .Where(entry => entry.Kind == Spof.Model.EntryKind.Route);
+        return [.. routes.Except(called).Select(route => route.Name.Split('/')[1]).Order(StringComparer.Ordinal)];
+    }
+}
