@@ -1,21 +1,22 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Spof.Libraries;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
-using SpofAnalyzers.Rules;
 
 namespace Spof.Code.EntryPoints;
 
 /// <summary>
-/// Finds the routes whose handlers change stored data. As an intrinsic, it only observes the calls that write a file or receive SQL.
+/// Finds the routes whose handlers may change stored data. As an intrinsic, it only observes the calls that write a file or receive SQL.
 /// </summary>
 internal sealed partial class WriteFinder : IIntrinsic
 {
     /// <summary>The connection of the observed calls. It has no server, so they stay in the call graph and cause no outage.</summary>
     private readonly ClientConnection _observed = new([]) { TargetResolver = () => [] };
 
+    /// <summary>Gets the start of a statement that changes data. The rest of it may be appended later.</summary>
     [GeneratedRegex(
-        @"(^|[;(])\s*(INSERT\s+(OR\s+\w+\s+)?INTO|UPDATE\s+\S+(\s+\w+){0,2}\s+SET|DELETE\s+FROM|MERGE\s+INTO|(TRUNCATE|DROP)\s+TABLE)\s",
+        @"(^|[;(])\s*(INSERT\s+(OR\s+\w+\s+)?INTO\s|UPDATE\s+\S+(\s*$|(\s+\w+){0,2}\s+SET\s)|DELETE\s+FROM\s|MERGE\s+INTO\s|(TRUNCATE|DROP)\s+TABLE\s)",
         RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.ExplicitCapture
     )]
     private static partial Regex SqlWrite { get; }
@@ -37,8 +38,8 @@ internal sealed partial class WriteFinder : IIntrinsic
     public List<EntryPointAnalysisResult> MarkWrites(List<EntryPointAnalysisResult> results)
     {
         var callers = FindCallers(results.Where(IsRequest).Select(result => result.Entry.Scope.Node));
-        var writes = Propagate(callers, node => FindObservedWrite(node) ?? FindRemoteWrite(node, isCacheEntry: false));
-        var cacheEntries = Propagate(callers, node => FindRemoteWrite(node, isCacheEntry: true));
+        var writes = Propagate(callers, node => FindObservedWrite(node) ?? FindRemoteCall(node, DataEffect.PossibleChange));
+        var cacheEntries = Propagate(callers, node => FindRemoteCall(node, DataEffect.CacheEntry));
         return results.ConvertAll(result => IsRequest(result) ? result with { Write = FindWrite(result) } : result);
 
         // A route that also calls another kind of server is assumed to fill the cache from it.
@@ -66,6 +67,11 @@ internal sealed partial class WriteFinder : IIntrinsic
             (CallKind.Method, nameof(Directory) or nameof(DirectoryInfo)) => call.Name is "Delete" or "Move" or "MoveTo",
             (CallKind.Construction, nameof(FileStream)) => HasWriteMode(call),
             (CallKind.Construction, nameof(StreamWriter)) => call.FindArgument("path") is not null,
+            (CallKind.Method, "ZipFile" or "ZipFileExtensions" or "TarFile") => call.Name != "OpenRead",
+
+            // Documents, images and workbooks save themselves to a path.
+            (CallKind.Method, _) => MethodNameVerbs.StartsWithWord(call.Name, ["Save"])
+                && call.Arguments is [{ Type.Name: nameof(String) }, ..],
             _ => false,
         };
 
@@ -86,10 +92,8 @@ internal sealed partial class WriteFinder : IIntrinsic
             _ => false,
         };
 
-    /// <summary>Returns a call of a client's method that changes data. A request with a route is judged by its receiver.</summary>
-    /// <param name="node">The caller.</param>
-    /// <param name="isCacheEntry">True to find only calls that add to a cache, and false to find all others.</param>
-    private static SyntaxNode? FindRemoteWrite(CallNode node, bool isCacheEntry)
+    /// <summary>Returns a call of a client that has an effect. A request with a route is judged by its receiver.</summary>
+    private static SyntaxNode? FindRemoteCall(CallNode node, DataEffect effect)
     {
         foreach (var edge in node.Edges)
         {
@@ -99,8 +103,7 @@ internal sealed partial class WriteFinder : IIntrinsic
                 && node.Context is not null
                 && site.Contains(edge.Location)
                 && FindMethodName(site) is { } name
-                && IsWrite(call, name)
-                && isCacheEntry == (call.Connection.Server?.Kind == ServerKind.Cache && !StoreWrites.IsRemovalMethod(name))
+                && DataEffects.Classify(call, name) == effect
             )
             {
                 return site;
@@ -118,12 +121,6 @@ internal sealed partial class WriteFinder : IIntrinsic
             SimpleNameSyntax name => name.Identifier.ValueText,
             _ => null,
         };
-
-    /// <summary>An HTTP client also sends and executes reads, so its method name counts only if it is that of a removal.</summary>
-    private static bool IsWrite(RemoteCall call, string name) =>
-        call.Connection.Server == Server.Http
-            ? call.Verb?.ToUpperInvariant() is "POST" or "PUT" or "PATCH" or "DELETE" || StoreWrites.IsRemovalMethod(name)
-            : StoreWrites.IsWriteMethodOfClient(name);
 
     /// <summary>Returns the callers of each node that the handlers reach.</summary>
     private static Dictionary<CallNode, List<CallNode>> FindCallers(IEnumerable<CallNode> roots)

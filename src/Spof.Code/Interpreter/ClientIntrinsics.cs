@@ -616,11 +616,36 @@ internal sealed class ClientIntrinsics : IIntrinsic
     /// <summary>Evaluates a library call that receives a client as an argument.</summary>
     private static Value? EvaluateCallWithClientArgument(EvaluatedCall call, CallScope scope)
     {
-        if (call.Arguments.IsEmpty || FindClient(call.ArgumentValues) is not { Connection: { } connection } client)
+        var argument = Array.Find(call.Arguments, static argument => FindClient([argument.Value]) is not null)?.Value;
+        if (argument is null || call.Kind == CallKind.Set)
         {
-            return null;
+            return argument is null ? null : EvaluateCallWithClient(call, FindClient([argument])!, scope);
         }
 
+        // The argument has one alternative for each provider that a setting can select.
+        var results = new List<GuardedValue>();
+        foreach (var (option, condition) in argument.GetAlternatives())
+        {
+            if (
+                option is Instance { Connection: not null } client
+                && EvaluateCallWithClient(call, client, scope.WithCondition(condition)) is { } result
+            )
+            {
+                results.Add(new(result, condition));
+            }
+        }
+
+        return results switch
+        {
+            [] => null,
+            [var only] => only.Value,
+            _ => Union.Create(results),
+        };
+    }
+
+    private static Instance? EvaluateCallWithClient(EvaluatedCall call, Instance client, CallScope scope)
+    {
+        var connection = client.Connection!;
         if (call is { Kind: CallKind.Set, Receiver: Instance { IsPlaceholder: false, Type.IsSource: false } command })
         {
             command.Connection = call.Name == "Connection" ? connection : command.Connection;

@@ -452,6 +452,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
         // assumed to be synchronous: its name can end in "Async" although it returns no task, as the rules of a validator do.
         var defers =
             operation is not (null or IInvalidOperation { Parent: IExpressionStatementOperation })
+            && !IsBufferedQuery(operation)
             && TaskIntrinsics.IsFailureDeferred(graph.Types.Close(operation.Type, bindings: null), operation.Syntax);
         return defers && operation is not IPropertyReferenceOperation { Type.Name: not (nameof(Task) or nameof(ValueTask)) }
             ? new FaultedResult(exception)
@@ -459,6 +460,11 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
         static Value ToMarker(Value value) => value as MarkerValue ?? Outage.Handled;
     }
+
+    /// <summary>Returns true for a query that has run when it returns its sequence, as those of Dapper do by default.</summary>
+    private static bool IsBufferedQuery(IOperation operation) =>
+        operation is IInvocationOperation { Type.Name: nameof(IEnumerable<>) } query
+        && query.Arguments.Any(argument => argument is { Parameter.Name: "buffered", Value.ConstantValue.Value: true });
 
     /// <summary>
     /// Returns true for an <c>async void</c> body outside a Blazor component, whose synchronization context handles exceptions.

@@ -58,7 +58,7 @@ public sealed record ProgramEntry(
     public bool IsRepeated { get; init; }
 
     /// <summary>
-    /// For a route or gRPC method, a call with which its handler changes a store, a file or a queue; null if none was found.
+    /// For a route or gRPC method, a call with which its handler may change a store, a file or a queue; null if none was found.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SourcePosition? WritesAt { get; init; }

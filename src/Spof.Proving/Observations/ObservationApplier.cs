@@ -23,6 +23,9 @@ internal static class ObservationApplier
         }
     }
 
+    /// <summary>Returns false for a call under a condition too, because the local settings differ from those in production.</summary>
+    public static bool IsUndecided(ProgramEntryDependency need) => need is { Level: DependencyStrength.Unknown, When: null };
+
     private static (CodeModel, List<SettingRemark>) Apply(
         CodeModel code,
         Observation[] observations,
@@ -60,9 +63,8 @@ internal static class ObservationApplier
         return (changed, remarks);
     }
 
-    /// <summary>A call under a condition is left alone, because the local settings differ from those in production.</summary>
     private static bool CanDecide(ProgramEntryDependency need, Observation observation) =>
-        need is { Level: DependencyStrength.Unknown, When: null } && need.Dependency == observation.Client;
+        IsUndecided(need) && need.Dependency == observation.Client;
 
     private static string Describe(Observation observation) =>
         $"Observed by spof prove: {observation.Route} {(observation.IsRequired ? "fails" : "works")} without {observation.Dependency}";

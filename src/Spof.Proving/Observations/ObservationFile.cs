@@ -71,7 +71,7 @@ internal static class ObservationFile
             let dependency = program.DependenciesByClient.GetValueOrDefault(need.Dependency)?.Name
             let claims = result.Claims.Where(c => (c.Program, c.Subject, c.Dependency) == (program.Name, entry.Name, dependency))
             let isRequired = DecideIfRequired([.. claims.Where(claim => claim.Phase is ProofPhase.Refused or ProofPhase.Silent)])
-            where need.Level == DependencyStrength.Unknown && isRequired is not null
+            where ObservationApplier.IsUndecided(need) && isRequired is not null
             select new Observation(
                 program.Project.Id,
                 entry.Name,
@@ -97,7 +97,10 @@ internal static class ObservationFile
                 entry.Name == observation.Route && ComputeFingerprint(entry, readFile) == observation.Fingerprint
             );
 
-    /// <summary>One request that fails decides it. Otherwise every request must have been tested.</summary>
+    /// <summary>
+    /// One request that fails decides it. Otherwise every request must have been tested, and the user must have
+    /// written it, because a default request may return before the call that matters.
+    /// </summary>
     private static bool? DecideIfRequired(List<Claim> claims)
     {
         if (claims.Exists(claim => claim is { Verdict: ClaimVerdict.Observed, Outcome.IsSuccess: false }))
@@ -107,7 +110,9 @@ internal static class ObservationFile
 
         return
             claims.Count > 0
-            && claims.TrueForAll(claim => claim is { Verdict: ClaimVerdict.Observed, Calls: CallFrequency.Always })
+            && claims.TrueForAll(claim =>
+                claim is { Verdict: ClaimVerdict.Observed, Calls: CallFrequency.Always, RequestAt: not null }
+            )
             ? false
             : null;
     }

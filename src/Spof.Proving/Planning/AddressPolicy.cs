@@ -74,7 +74,7 @@ internal sealed class AddressPolicy(
         }
 
         errors.Add(
-            $"{program.Name} would connect to '{host}', from {source}, which is not loopback. Use a local server, or add --allow {host}."
+            $"{program.Name} would connect to '{host}', from {source}, which is not loopback. Set a local address in {ProofSettings.FileName}, or add --allow {host}."
         );
         return true;
     }

@@ -55,8 +55,9 @@ internal sealed class RequestCandidates
         var proposals = _parameters.Select(item => _values.Propose(item.Parameter, FindDescription(item.Parameter)));
         return Combine(proposals)
             .Where(values => _returned.Count < MaxCount && _returned.Add(string.Join('\n', values)))
-            .Select(CreateRequest)
-            .FirstOrDefault(candidate => !LeadsToOtherRoute(candidate));
+            .Select(values => (Request: CreateRequest(values), Fits: FitsConstraints(values)))
+            .FirstOrDefault(candidate => !LeadsToOtherRoute(candidate.Request, candidate.Fits))
+            .Request;
     }
 
     /// <summary>Returns the combinations of values, first those with the earliest values.</summary>
@@ -81,15 +82,24 @@ internal sealed class RequestCandidates
     private static string EscapeHeaderValue(string value) =>
         value.All(c => c is >= ' ' and < '{') ? value : Uri.EscapeDataString(value);
 
-    /// <summary>A value can turn the path into that of a more specific route, or of an equally specific one that is off limits.</summary>
-    private bool LeadsToOtherRoute(PlannedRequest candidate)
+    private bool FitsConstraints(List<string> values) =>
+        _parameters
+            .Zip(values)
+            .All(pair => pair.First.Location != ParameterLocation.Path || pair.First.Parameter.IsKnownToAccept(pair.Second));
+
+    /// <summary>
+    /// A value can turn the path into that of a more specific route. An excluded route must not even be a possible target: it is one
+    /// if it is as specific, or if a constraint may reject the value.
+    /// </summary>
+    private bool LeadsToOtherRoute(PlannedRequest candidate, bool fitsConstraints)
     {
         var program = _request.Program;
         var rivals =
             from entry in program.Project.Entries
-            let extraParameters = entry.Name.Count('{') - _request.RouteName.Count('{')
-            where entry != _request.Entry && !entry.Name.Contains("{*", StringComparison.Ordinal)
-            where extraParameters < 0 || (extraParameters == 0 && program.ExcludedRoutes.Contains(entry))
+            where entry != _request.Entry
+            let order = RoutePattern.GetPrecedence(entry.Name).CompareTo(RoutePattern.GetPrecedence(_request.RouteName))
+            let hasMoreLiterals = order < 0 && entry.Name.Count('{') < _request.RouteName.Count('{')
+            where hasMoreLiterals || (program.ExcludedRoutes.Contains(entry) && (order <= 0 || !fitsConstraints))
             select entry;
         return candidate.Probe == ProbeKind.None
             && RoutePattern.FindEntry(rivals, Route.Method, candidate.Target.Split('?')[0]) is not null;

@@ -63,9 +63,7 @@ internal static partial class RequestPlanner
         foreach (var program in programs)
         {
             var own = written.FindAll(request => request.Program == program);
-            program.ExcludedRoutes.UnionWith(
-                own.Where(other => other.Definition.IsSkipped).Select(other => other.Entry).OfType<ProgramEntry>()
-            );
+            program.ExcludedRoutes.UnionWith(own.Where(other => other.Definition.IsSkipped).SelectMany(FindPossibleRoutes));
             program.ExcludedRoutes.UnionWith(
                 program.Project.Entries.Where(entry =>
                     !plan.Settings.AllowsWrites && RouteWrites.Find(program, entry) is not null
@@ -81,13 +79,19 @@ internal static partial class RequestPlanner
         return requests;
     }
 
+    /// <summary>Returns the route of a request, and those that only constraints tell from it.</summary>
+    private static IEnumerable<ProgramEntry> FindPossibleRoutes(PlannedRequest request) =>
+        RoutePattern
+            .FindEntries(request.Program.Project.Entries, request.Definition.Method, request.Target.Split('?')[0])
+            .Where(entry => entry.Name.Count('{') == request.Entry!.Name.Count('{'));
+
     private static List<PlannedRequest> CreateDefaultRequests(PlannedProgram program)
     {
         var requests = (
             from entry in program.Project.Entries
             let route = RoutePattern.FromEntry(entry)
             where route is { IsSafe: true } && !program.ExcludedRoutes.Contains(entry)
-            select new PlannedRequest(new(route.Method, route.ShortestPath), program, route.ShortestPath) { Entry = entry }
+            select new PlannedRequest(new(route.RequestMethod, route.ShortestPath), program, route.ShortestPath) { Entry = entry }
         ).ToList();
         if (
             program.LivenessPath is ['/', ..] path

@@ -12,7 +12,7 @@ internal static class RequestSkeleton
 {
     private const int MaxExampleDepth = 4;
 
-    /// <summary>Returns the text of the file. It has a request with <c>@skip</c> for each route but those with GET or HEAD.</summary>
+    /// <summary>Returns the text of the file. It has a request with <c>@skip</c> for each route that does not accept GET or HEAD.</summary>
     public static string Format(IEnumerable<PlannedProgram> programs, ILookup<PlannedProgram, OpenApiDocument> documents)
     {
         var text = new StringBuilder();

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.IO.Enumeration;
 using System.Text.RegularExpressions;
 
@@ -11,6 +12,22 @@ internal sealed record RouteParameter(string Name, string Constraints, string Pr
 {
     /// <summary>True if it takes the rest of the path, which may be empty.</summary>
     public bool IsCatchAll { get; init; }
+
+    /// <summary>Returns true only if a value is known to satisfy all constraints.</summary>
+    public bool IsKnownToAccept(string value) =>
+        Constraints
+            .Split(':', StringSplitOptions.RemoveEmptyEntries)
+            .All(constraint =>
+                constraint.ToLowerInvariant() switch
+                {
+                    "int" => int.TryParse(value, CultureInfo.InvariantCulture, out _),
+                    "long" => long.TryParse(value, CultureInfo.InvariantCulture, out _),
+                    "guid" => Guid.TryParse(value, out _),
+                    "alpha" => value.All(char.IsAsciiLetter),
+                    "apiversion" => decimal.TryParse(value, CultureInfo.InvariantCulture, out _),
+                    _ => false,
+                }
+            );
 }
 
 /// <summary>The method and the path template of an HTTP route.</summary>
@@ -24,8 +41,8 @@ internal sealed partial record RoutePattern(string Method, string Template)
     /// <summary>Gets the method of a request for the route.</summary>
     public string RequestMethod => Method == AnyMethod ? "GET" : Method;
 
-    /// <summary>Gets a value indicating whether a request should not change data.</summary>
-    public bool IsSafe => Method is "GET" or "HEAD";
+    /// <summary>Gets a value indicating whether it accepts a method that should not change data.</summary>
+    public bool IsSafe => RequestMethod is "GET" or "HEAD";
 
     /// <summary>Gets the required parameters, in their order.</summary>
     public List<RouteParameter> Parameters =>
@@ -51,14 +68,24 @@ internal sealed partial record RoutePattern(string Method, string Template)
 
     /// <summary>Returns the most specific entry that serves a request; null if none does.</summary>
     public static ProgramEntry? FindEntry(IEnumerable<ProgramEntry> entries, string method, string path) =>
+        FindEntries(entries, method, path).FirstOrDefault();
+
+    /// <summary>Returns the entries that may serve a request, the most specific first. Constraints are not checked.</summary>
+    public static IEnumerable<ProgramEntry> FindEntries(IEnumerable<ProgramEntry> entries, string method, string path) =>
         entries
             .Select(entry => (Entry: entry, Pattern: FromEntry(entry)))
             .Where(item => item.Pattern?.Matches(method, path) ?? IsGrpcMethod(item.Entry, path))
-            .OrderBy(item => item.Entry.Name.Contains("{*", StringComparison.Ordinal))
-            .ThenBy(item => item.Entry.Name.Count('{'))
+            .OrderBy(item => GetPrecedence(item.Entry.Name))
             .ThenBy(item => item.Pattern?.Method == AnyMethod)
-            .Select(item => item.Entry)
-            .FirstOrDefault();
+            .Select(item => item.Entry);
+
+    /// <summary>Returns a key by which the more specific of two routes sorts first.</summary>
+    public static (bool IsCatchAll, int Parameters, int UnconstrainedParameters) GetPrecedence(string name) =>
+        (
+            name.Contains("{*", StringComparison.Ordinal),
+            name.Count('{'),
+            Parameter.Matches(name).Count(match => !match.Groups["constraints"].Value.StartsWith(':'))
+        );
 
     /// <summary>Returns the path with a <c>{{variable}}</c> for each required parameter.</summary>
     public string FormatWithVariables() => Parameter.Replace(ShortestPath, "{{${name}}}");

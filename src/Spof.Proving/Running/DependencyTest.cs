@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using Spof.Proving.Network;
 using Spof.Proving.Planning;
@@ -58,6 +59,9 @@ internal sealed class DependencyTest(
 
     /// <summary>The worst recovery of each program that calls the dependency or exited.</summary>
     private readonly Dictionary<RunningProgram, Outcome> _recoveries = [];
+
+    /// <summary>The programs that unexpectedly start during the outage. Outside Development, they may fail for any reason.</summary>
+    private readonly ConcurrentBag<RunningProgram> _startingOnlyInDevelopment = [];
 
     private List<TracedRequest> Requests => run.Requests.FindAll(traced => traced.Request.Program != dependency.Program);
 
@@ -173,19 +177,29 @@ internal sealed class DependencyTest(
         await RecoverAsync(consumers, recordsResults: !IsStartup(phase));
     }
 
-    /// <summary>The claim is about production, so a failure of code that runs only in Development does not refute it.</summary>
+    /// <summary>The claim is about production, so code that runs only in Development, or only outside it, does not refute it.</summary>
     private async Task<Outcome> RestartDuringOutageAsync(RunningProgram program)
     {
         var startup = await program.RestartAsync(run.Options.RecoveryLimit, cancellationToken);
-        var isExpected = startup.IsSuccess || predictions.PredictStartup(program.Plan).Prediction == Prediction.Fails;
-        if (isExpected || !program.Plan.Configuration.IsDevelopment)
+        var shouldFail = predictions.PredictStartup(program.Plan).Prediction == Prediction.Fails;
+        if (startup.IsSuccess != shouldFail || !program.Plan.Configuration.IsDevelopment)
         {
             return startup;
         }
 
         var second = await program.RestartOutsideDevelopmentAsync(run.Options.RecoveryLimit, cancellationToken);
         program.Dispose();
-        return second.IsSuccess ? second with { Description = "started, but only outside Development" } : startup;
+        if (!startup.IsSuccess)
+        {
+            return second.IsSuccess ? second with { Description = "started, but only outside Development" } : startup;
+        }
+
+        if (!second.IsSuccess)
+        {
+            _startingOnlyInDevelopment.Add(program);
+        }
+
+        return await program.RestartAsync(run.Options.RecoveryLimit, cancellationToken);
     }
 
     private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(
@@ -318,10 +332,13 @@ internal sealed class DependencyTest(
         }
 
         var (prediction, at) = predictions.PredictStartup(program.Plan);
-        return ClaimEvaluator.Evaluate(
-            new(dependency.Name, program.Plan.Name, Claim.StartupSubject, phase, prediction) { At = at },
-            startup
-        );
+        var claim = new Claim(dependency.Name, program.Plan.Name, Claim.StartupSubject, phase, prediction) { At = at };
+        return startup.IsSuccess && _startingOnlyInDevelopment.Contains(program)
+            ? claim with
+            {
+                Reason = "it starts in Development, but not under another environment name",
+            }
+            : ClaimEvaluator.Evaluate(claim, startup);
     }
 
     /// <summary>

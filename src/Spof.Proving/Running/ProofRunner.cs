@@ -125,7 +125,7 @@ internal sealed class ProofRunner(
         {
             var advice = hasIssuer
                 ? "check 'audience' under 'signIn', or use 'headers' if the program has its own tokens"
-                : "add 'signIn' for a test issuer, or 'headers' for a key or token";
+                : "add 'signIn' for a test issuer, or 'headers' for a key or token; for a login form, write a @setup request";
             _warnings.Add($"Some routes answered 401. In {ProofSettings.FileName}, {advice}.");
         }
 

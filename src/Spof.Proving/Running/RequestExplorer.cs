@@ -78,6 +78,10 @@ internal sealed class RequestExplorer(
             { IsSuccess: true } => hasCalled || !shouldCall ? Progress.Succeeded : Progress.SucceededWithoutCall,
             { Status: 404 } when !hasCalled => Progress.NotFound,
             _ when !hasCalled => Progress.Rejected,
+
+            // The call may only have checked the credentials.
+            { Status: 401 or 403 } => Progress.Rejected,
+            _ when request.Probe != ProbeKind.None => Progress.Rejected,
             { Status: >= 300 and < 500, IsRateLimited: false } => Progress.ClientErrorAfterCall,
             _ => Progress.FailedAfterCall,
         };

@@ -88,6 +88,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
                 ["requests"] = result.Traces.ToJsonArray(ConvertTrace),
                 ["claims"] = result.Claims.ToJsonArray(ConvertClaim),
                 ["warnings"] = result.Warnings.ToJsonArray(warning => warning),
+                ["inconclusive"] = result.FindInconclusiveReason(isTraceOnly),
             }
         );
 

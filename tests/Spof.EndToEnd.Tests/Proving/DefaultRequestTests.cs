@@ -25,6 +25,8 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
         Assert.Equal("succeeded 404", outcomes["GET /bills/{id:guid}"]);
         Assert.Equal("failed 404", outcomes["GET /nothing/{id}"]);
         Assert.Equal("failed 403", outcomes["GET /admin"]);
+        Assert.Equal("failed 401", outcomes["GET /key"]);
+        Assert.Equal("succeeded 200", outcomes["ANY /any"]);
         Assert.Equal("failed 401", outcomes["GET /health"]);
     }
 
@@ -96,6 +98,8 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
                 orderId == "A-17" ? Results.Ok(await rates.GetAsync()) : Results.BadRequest());
             app.MapGet("/search", (Guid shop, RatesClient rates) => rates.GetAsync());
             app.MapGet("/bills/{id:guid}", async (RatesClient rates) => Results.NotFound(await rates.GetAsync()));
+            app.MapGet("/key", async (RatesClient rates) => await rates.GetAsync() == "key" ? Results.Ok() : Results.Unauthorized());
+            app.Map("/any", (RatesClient rates) => rates.GetAsync());
             app.MapGet("/nothing/{id}", () => Results.NotFound());
             app.MapHealthChecks("/health").RequireAuthorization();
             app.MapGet("/admin", () => 1).RequireAuthorization(policy => policy.RequireRole("admin"));

@@ -370,14 +370,33 @@ public sealed class PlanTests : IDisposable
     }
 
     [Fact]
-    public async Task No_value_is_tried_that_a_skipped_route_with_the_same_shape_may_take()
+    public async Task A_skipped_request_excludes_each_route_that_it_may_lead_to()
     {
         ReplaceInFile("Shop/Program.cs", "app.Run", """app.MapGet("/orders/{name:alpha}", () => 1); app.Run""");
         var skipped = HttpFileParser.Parse("a.http", "# @skip\nGET {{shop}}/orders/1");
         var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), skipped);
-        var request = Assert.Single(requests, other => other.Target.Contains('{'));
 
-        Assert.Null(new RequestCandidates(request, operation: null, new(new Dictionary<string, string>(), [])).GetNext());
+        Assert.Equal(["/orders"], requests.Select(request => request.Target));
+    }
+
+    [Theory]
+    [InlineData("/k/{sku:regex(^[A-Z]+$)}", "/k/{*rest}", null)]
+    [InlineData("/k/{sku:int}", "/k/{*rest}", "/k/1")]
+    [InlineData("/k/{sku:int}", "/k/{slug}", "/k/1")]
+    [InlineData("/k/{sku}", "/k/{id:int}", null)]
+    public async Task No_value_is_tried_that_a_writing_route_may_take(string template, string writer, string? expected)
+    {
+        ReplaceInFile(
+            "Shop/Program.cs",
+            "app.Run",
+            $"""app.MapGet("{template}", () => 1); app.Map("{writer}", () => File.Delete("a")); app.Run"""
+        );
+        var requests = RequestPlanner.CreateRequests(await CreatePlanAsync(), []);
+        var request = Assert.Single(requests, other => other.Target.StartsWith("/k/", StringComparison.Ordinal));
+
+        var candidates = new RequestCandidates(request, operation: null, new(new Dictionary<string, string>(), []));
+
+        Assert.Equal(expected, candidates.GetNext()?.Target);
     }
 
     [Fact]

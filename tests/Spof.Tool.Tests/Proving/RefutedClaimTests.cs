@@ -1,3 +1,5 @@
+using Spof.Model;
+using Spof.Proving.Observations;
 using Spof.Proving.Running;
 
 namespace Spof.Tool.Tests.Proving;
@@ -25,6 +27,65 @@ public sealed class RefutedClaimTests
         var (prediction, _) = new ScanPredictions(plan, plan.Dependencies.Single()).PredictStartup(plan.Programs[0]);
 
         Assert.Equal(expected, prediction.ToString());
+    }
+
+    [Fact]
+    public async Task A_query_that_passes_through_a_library_keeps_each_provider_of_its_context()
+    {
+        using var folder = new ProofFolder(
+            """
+            if (builder.Configuration["Provider"] == "local")
+                builder.Services.AddDbContext<Db, LocalDb>(options => options.UseSqlite("Data Source=a.db"));
+            else
+                builder.Services.AddDbContext<Db, ServerDb>(options => options.UseNpgsql("Host=db.acme.io"));
+            var app = builder.Build();
+            app.MapGet("/all", (Db db) => Array.Empty<Order>().AsQueryable().Concat(db.Set<Order>()).ToListAsync());
+            app.Run();
+            record Order(int Id);
+            class Db(DbContextOptions options) : DbContext(options);
+            class LocalDb(DbContextOptions<LocalDb> options) : Db(options);
+            class ServerDb(DbContextOptions<ServerDb> options) : Db(options);
+            """,
+            "Npgsql.EntityFrameworkCore.PostgreSQL/10.0.3",
+            "Microsoft.EntityFrameworkCore.Sqlite/10.0.3"
+        ).Add("Shop/Usings.cs", "global using Microsoft.EntityFrameworkCore;");
+
+        Assert.Matches("GET /all +requires db.acme.io", (await folder.RunAsync("routes")).Out);
+    }
+
+    [Theory]
+    [InlineData(OutcomeKind.Succeeded, false, null)]
+    [InlineData(OutcomeKind.Succeeded, true, false)]
+    [InlineData(OutcomeKind.Failed, false, true)]
+    public async Task Only_a_written_request_shows_that_a_dependency_is_optional(OutcomeKind kind, bool isWritten, bool? expected)
+    {
+        using var folder = new ProofFolder(
+            """
+            var http = new HttpClient { BaseAddress = new Uri("https://api.exchangerate.host") };
+            var app = builder.Build();
+            app.MapGet("/", async () =>
+            {
+                try { return await http.GetStringAsync("/rate"); }
+                catch (Exception error) when (error.Message.Length == 0) { return "1"; }
+            });
+            app.Run();
+            """
+        );
+        var plan = await folder.CreatePlanAsync();
+        var claim = new Claim(
+            plan.Dependencies.Single().Name,
+            plan.Programs[0].Name,
+            "GET /",
+            ProofPhase.Refused,
+            Prediction.Unknown
+        )
+        {
+            Calls = CallFrequency.Always,
+            RequestAt = isWritten ? new("a.http", 1) : null,
+        };
+        var result = new ProofResult([], [ClaimEvaluator.Evaluate(claim, new(kind, "", 0))], []);
+
+        Assert.Equal(expected, ObservationFile.Update([], plan, result, _ => "").SingleOrDefault()?.IsRequired);
     }
 
     [Fact]

@@ -47,6 +47,9 @@ public sealed class WritingRouteTests
                 command.CommandText = "delete from o";
                 return command.ExecuteScalar();
             });
+            app.MapGet("/import", () => source.OpenConnection().BeginBinaryImport("COPY o FROM STDIN").Complete());
+            app.MapGet("/built", () =>
+                source.CreateCommand(new System.Text.StringBuilder("UPDATE o ").Append("SET a = 1").ToString()).ExecuteScalar());
             app.MapGet("/log", (ILogger<Program> log) => log.LogInformation("Could not delete from the list"));
             app.Run();
             """,
@@ -54,7 +57,7 @@ public sealed class WritingRouteTests
             "Microsoft.Data.Sqlite/10.0.3"
         );
 
-        Assert.Equal(["execute", "local", "returning"], await ListSkippedRoutesAsync(folder));
+        Assert.Equal(["built", "execute", "import", "local", "returning"], await ListSkippedRoutesAsync(folder));
     }
 
     [Fact]
@@ -68,13 +71,15 @@ public sealed class WritingRouteTests
             app.MapGet("/delete/{name}", (string name) => Files.Delete(name));
             app.MapGet("/info/{name}", (string name) => new FileInfo(name).Delete());
             app.MapGet("/folder/{name}", (string name) => Directory.Delete(name, true));
+            app.MapGet("/xml/{name}", (string name) => new System.Xml.Linq.XElement("a").Save(name));
+            app.Map("/any/{name}", (string name) => File.Exists(name));
             app.MapGet("/truncate/{name}", (string name) => new FileStream(name, FileMode.Create).Dispose());
             app.Run();
             static class Files { public static void Delete(string name) => File.Delete(name); }
             """
         );
 
-        Assert.Equal(["delete", "folder", "info", "truncate"], await ListSkippedRoutesAsync(folder));
+        Assert.Equal(["delete", "folder", "info", "truncate", "xml"], await ListSkippedRoutesAsync(folder));
     }
 
     [Fact]
@@ -87,6 +92,9 @@ public sealed class WritingRouteTests
             var app = builder.Build();
             app.MapGet("/read", () => (string)redis.StringGet("a"));
             app.MapGet("/fill", () => redis.StringSet("a", $"{source.CreateCommand("SELECT 1").ExecuteScalar()}"));
+            app.MapGet("/members", () => redis.SetMembers("a").Length);
+            app.MapGet("/script", () => redis.ScriptEvaluate("return 1").ToString());
+            app.MapGet("/push", () => redis.ListRightPush("a", $"{source.CreateCommand("SELECT 1").ExecuteScalar()}"));
             app.MapGet("/reset", () => redis.StringSet("a", ""));
             app.MapGet("/remove", () => redis.HashDelete("a", $"{source.CreateCommand("SELECT 1").ExecuteScalar()}"));
             app.Run();
@@ -95,7 +103,25 @@ public sealed class WritingRouteTests
             "Npgsql/10.0.3"
         );
 
-        Assert.Equal(["remove", "reset"], await ListSkippedRoutesAsync(folder));
+        Assert.Equal(["push", "remove", "reset", "script"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_write_to_the_session_excludes_no_route()
+    {
+        using var folder = new ProofFolder(
+            """
+            builder.Services.AddStackExchangeRedisCache(options => options.Configuration = "localhost:6379").AddSession();
+            var app = builder.Build();
+            app.UseSession();
+            app.MapGet("/session", (HttpContext http) => { http.Session.SetString("a", "b"); http.Session.Remove("c"); });
+            app.MapGet("/cache", (Microsoft.Extensions.Caching.Distributed.IDistributedCache cache) => cache.Remove("a"));
+            app.Run();
+            """,
+            "Microsoft.Extensions.Caching.StackExchangeRedis/10.0.14"
+        );
+
+        Assert.Equal(["cache"], await ListSkippedRoutesAsync(folder));
     }
 
     [Fact]
@@ -109,6 +135,7 @@ public sealed class WritingRouteTests
             app.MapGet("/read", () => stock.GetStringAsync("/items"));
             app.MapGet("/post", () => stock.PostAsync("/items", null));
             app.MapGet("/send", (string url) => stock.SendAsync(new HttpRequestMessage(HttpMethod.Delete, url)));
+            app.MapGet("/unknown", (string verb) => stock.SendAsync(new HttpRequestMessage(HttpMethod.Parse(verb), "/items")));
             app.MapGet("/stub", () => rates.PostAsync("/convert", null));
             app.MapGet("/other", () => stock.GetStringAsync("/purge"));
             app.Run();
@@ -129,7 +156,7 @@ public sealed class WritingRouteTests
             """
         );
 
-        Assert.Equal(["other", "post", "purge", "send"], await ListSkippedRoutesAsync(folder));
+        Assert.Equal(["other", "post", "purge", "send", "unknown"], await ListSkippedRoutesAsync(folder));
     }
 
     [Fact]

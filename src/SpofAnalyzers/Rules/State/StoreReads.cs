@@ -19,10 +19,11 @@ internal static class StoreReads
         operation is IInvocationOperation { TargetMethod: { DeclaringSyntaxReferences.IsEmpty: true } method } call
         && (
             (method.IsExtensionMethod && IsQueryable(call.GetReceiver()?.UnwrapConversions().Type))
-            || (IsReadMethod(method.Name) && !method.ContainingType.IsInNamespace("System.Collections"))
+            || (
+                MethodNameVerbs.StartsWithWord(method.Name, ReadVerbs)
+                && !method.ContainingType.IsInNamespace("System.Collections")
+            )
         );
-
-    public static bool IsReadMethod(string name) => MethodNameVerbs.StartsWithWord(name, ReadVerbs);
 
     /// <summary>Returns true for SQL that inserts a row only if its key is new.</summary>
     public static bool IsConditionalInsert(string sql) =>

@@ -55,8 +55,6 @@ internal static class StoreWrites
         "Enqueue",
     ];
 
-    private static readonly string[] RemovalWords = ["Delete", "Remove", "Drop", "FindOneAnd", "Pop", "FlushDatabase"];
-
     private static readonly string[] StoreTypeSuffixes =
     [
         "Repository",
@@ -144,21 +142,6 @@ internal static class StoreWrites
 
         return !IsInMemory(type) && IsStore(type);
     }
-
-    /// <summary>Returns true if a method of a store's or broker's client adds, changes or removes data.</summary>
-    public static bool IsWriteMethodOfClient(string name) =>
-        IsRemovalMethod(name)
-        || (
-            (
-                MethodNameVerbs.StartsWithWord(name, PersistenceMethodPrefixes)
-                || MethodNameVerbs.StartsWithWord(name, WriteMethodPrefixes)
-            )
-            && !MethodNameVerbs.StartsWithWord(name, ClientFactoryMethodPrefixes)
-            && !StoreReads.IsReadMethod(name)
-        );
-
-    /// <summary>Returns true if a method of a client removes data, such as <c>DeleteOne</c> or <c>HashDelete</c>.</summary>
-    public static bool IsRemovalMethod(string name) => Array.Exists(RemovalWords, word => name.Contains(word));
 
     /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
     private static bool IsInMemory(ITypeSymbol type) =>
