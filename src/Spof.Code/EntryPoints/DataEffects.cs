@@ -50,13 +50,11 @@ internal static partial class DataEffects
         "Open",
         "Ping",
         "Prepare",
-        "Protect",
         "Reload",
         "Rollback",
         "Sum",
         "To",
         "TryGet",
-        "Unprotect",
     ];
 
     /// <summary>Gets the words with which a method that starts like a read changes data, as in <c>FindOneAndDelete</c>.</summary>
@@ -79,7 +77,7 @@ internal static partial class DataEffects
             { Operation: StoreOperation.Read } => DataEffect.None,
 
             // A session holds only what the same caller has stored.
-            { Connection: { ServiceType.Name: "ISession", Server.Kind: ServerKind.Cache } } => DataEffect.None,
+            { ClientType.Symbol: { Name: "ISession", ContainingNamespace.Name: "Http" } } => DataEffect.None,
             { Connection.Server.Kind: ServerKind.Cache } when CacheEntryMethod.IsMatch(name) => DataEffect.CacheEntry,
             _ when ChangeWord.IsMatch(name) => DataEffect.PossibleChange,
             _ when MethodNameVerbs.IsReadMethod(name) || MethodNameVerbs.StartsWithWord(name, HarmlessVerbs) => DataEffect.None,

@@ -97,9 +97,10 @@ internal sealed partial class WriteFinder : IIntrinsic
     {
         foreach (var edge in node.Edges)
         {
-            // A call that a library makes on its own has the registration of that library as its site.
+            // A call that a library makes on its own has its registration as the site, or only loads something on first use.
             if (
                 edge.RemoteCall is { Route: null, Site: InvocationExpressionSyntax site } call
+                && edge.MaxStrength != CallDependencyStrength.Start
                 && node.Context is not null
                 && site.Contains(edge.Location)
                 && FindMethodName(site) is { } name

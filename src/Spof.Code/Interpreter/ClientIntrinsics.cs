@@ -481,7 +481,12 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var table = scope.Graph.Dependencies;
         var failure = FindFailureResult(call, connection, table.Models);
         var remote = HttpClientIntrinsics.WithRequestDetails(
-            new(connection, call.Syntax) { FailureResult = failure, Operation = GetOperation(call, connection, scope) },
+            new(connection, call.Syntax)
+            {
+                ClientType = call.ReceiverType,
+                FailureResult = failure,
+                Operation = GetOperation(call, connection, scope),
+            },
             call,
             scope
         );

@@ -212,7 +212,9 @@ public sealed record ProofResult(
             .Where(HasOnlyUntestedRoutes)
             .Select(claims => claims.Key)
             .ToList();
-        return untested.Count == 0 ? null : $"No route that calls {Phrases.FormatList(untested)} was tested.";
+        return untested.Count == 0
+            ? null
+            : $"No route that calls {Phrases.FormatList(untested)} was tested. Write a request for one, or set the server to 'none'.";
     }
 
     /// <summary>Probes, the start, and routes that work without calling the dependency say nothing about the routes that call it.</summary>

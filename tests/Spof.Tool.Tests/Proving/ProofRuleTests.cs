@@ -120,8 +120,8 @@ public sealed class ProofRuleTests
             },
         ];
 
-        Assert.Equal("No route that calls db was tested.", FindReason(untested));
-        Assert.Equal("No route that calls db was tested.", FindReason(tested with { Verdict = ClaimVerdict.Unanswered }));
+        Assert.StartsWith("No route that calls db was tested.", FindReason(untested));
+        Assert.StartsWith("No route that calls db was tested.", FindReason(tested with { Verdict = ClaimVerdict.Unanswered }));
         Assert.Null(FindReason(untested, tested with { Subject = "GET /items" }));
         Assert.Null(FindReason(untested with { IsOutOfScope = true }));
         Assert.Null(FindReason());

@@ -66,6 +66,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
 /// <param name="Site">The syntax of the call.</param>
 internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
 {
+    /// <summary>The static type of the client; null if the code does not call a client itself.</summary>
+    public ClosedType? ClientType { get; init; }
+
     /// <summary>The method of an HTTP request, in any case; null if it is unknown, and for other calls.</summary>
     public string? Verb { get; init; }
 
