@@ -80,6 +80,7 @@ internal static partial class DataEffects
             { ClientType.Symbol: { Name: "ISession", ContainingNamespace.Name: "Http" } } => DataEffect.None,
             { Connection.Server.Kind: ServerKind.Cache } when CacheEntryMethod.IsMatch(name) => DataEffect.CacheEntry,
             _ when ChangeWord.IsMatch(name) => DataEffect.PossibleChange,
+            { IsQuery: true } => DataEffect.None,
             _ when MethodNameVerbs.IsReadMethod(name) || MethodNameVerbs.StartsWithWord(name, HarmlessVerbs) => DataEffect.None,
             _ => DataEffect.PossibleChange,
         };

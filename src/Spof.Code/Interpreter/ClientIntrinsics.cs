@@ -669,7 +669,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
 
         if (isQuery && call.Name is not ("Add" or "ThrowIfNull"))
         {
-            scope.AddRemoteCall(new(connection, call.Syntax));
+            scope.AddRemoteCall(new(connection, call.Syntax) { IsQuery = true });
         }
         else if (
             call.Kind == CallKind.Method

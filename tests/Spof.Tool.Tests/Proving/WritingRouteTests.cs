@@ -15,6 +15,7 @@ public sealed class WritingRouteTests
             builder.Services.AddDbContext<Db>(options => options.{{provider}});
             var app = builder.Build();
             app.MapGet("/read/{id}", (int id, Db db) => db.Set<Order>().Find(id));
+            app.MapGet("/deferred", (Db db) => Results.Ok(db.Set<Order>().Where(o => o.Id > 0)));
             app.MapGet("/save/{id}", (int id, Db db) => { db.Remove(new Order(id)); return db.SaveChanges(); });
             app.MapGet("/bulk/{id}", (int id, Db db) => db.Set<Order>().Where(o => o.Id == id).ExecuteDeleteAsync());
             app.MapGet("/query/{id}", (int id, Db db) => db.Database.SqlQuery<int>($"DELETE FROM o WHERE id = {id} RETURNING id").ToList());

@@ -66,6 +66,9 @@ internal sealed class ClientConnection(IReadOnlyList<RemoteDependency> candidate
 /// <param name="Site">The syntax of the call.</param>
 internal sealed record RemoteCall(ClientConnection Connection, SyntaxNode Site)
 {
+    /// <summary>True if a library enumerates a query that it received.</summary>
+    public bool IsQuery { get; init; }
+
     /// <summary>The static type of the client; null if the code does not call a client itself.</summary>
     public ClosedType? ClientType { get; init; }
 

@@ -65,7 +65,7 @@ internal static class ResponseSerialization
         {
             if (option is Instance { Connection: { } connection, Type: { } type } && IsSequence(type))
             {
-                scope.WithCondition(condition).AddRemoteCall(new(connection, scope.Location));
+                scope.WithCondition(condition).AddRemoteCall(new(connection, scope.Location) { IsQuery = true });
             }
             else if (option is Instance { Connection: null, IsPinned: false } data && depth > 0)
             {
