@@ -9,6 +9,14 @@ namespace Spof.Code.Caching;
 /// </summary>
 internal sealed class AnalysisCache(CodeReaderOptions options)
 {
+    /// <summary>Identifies the assemblies that affect a result.</summary>
+    private static readonly string ToolBuildId = string.Join(
+        ' ',
+        new[] { typeof(CodeReader), typeof(SpofAnalyzers.Facts.CompilationFacts), typeof(Model.CodeModel) }.Select(type =>
+            type.Assembly.ManifestModule.ModuleVersionId
+        )
+    );
+
     private volatile bool _hasNewEntries;
 
     /// <summary>Returns the cached result of a step, or runs the step and caches its result.</summary>
@@ -23,7 +31,7 @@ internal sealed class AnalysisCache(CodeReaderOptions options)
             return analyze();
         }
 
-        var key = $"{Fingerprints.HashTexts([InputFingerprint.GetToolBuildId(), .. getInputs()])}.{typeof(T).Name}";
+        var key = $"{Fingerprints.HashTexts([ToolBuildId, .. getInputs()])}.{typeof(T).Name}";
         return options.Compilations.GetOrAdd([key], () =>
             options.CacheFolder is { } folder ? ReadOrAnalyze(folder, key, analyze) : analyze()
         );

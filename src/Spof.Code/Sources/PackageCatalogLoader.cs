@@ -25,7 +25,7 @@ internal sealed class PackageCatalogLoader(ScanRoot root)
     /// <summary>Returns the paths of the catalogs of a package, in ordinal order.</summary>
     /// <exception cref="IOException">The folder cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">Access is denied.</exception>
-    public static string[] FindCatalogs(string packagePath)
+    private static string[] FindCatalogs(string packagePath)
     {
         var folder = Path.Join(packagePath, CatalogFolderName);
         return Directory.Exists(folder)

@@ -31,9 +31,6 @@ public sealed record FollowUpCommands(string? Path, string? ResultFile, Immutabl
     /// <summary>Returns the <c>spof init</c> command, which asks the open questions.</summary>
     public string FormatInitCommand() => JoinArguments(Path is null ? ["spof", "init"] : ["spof", "init", Path]);
 
-    /// <summary>Returns the <c>spof advise</c> command, which ranks the fixes.</summary>
-    public string FormatAdviseCommand() => JoinArguments(["spof", "advise", .. GetInputArguments()]);
-
     /// <summary>Returns the <c>spof fix</c> command. It always scans, because a result file does not contain the scanned text.</summary>
     public string FormatFixCommand(params string[] arguments) =>
         JoinArguments(["spof", "fix", .. arguments, .. (this with { ResultFile = null }).GetInputArguments()]);

@@ -85,23 +85,15 @@ internal static class ScanCommand
                 }
 
                 var watch = Stopwatch.StartNew();
-                var paths = options.ResolvePaths(parsed);
-                var targets = outputs.GetOutputTargets(parsed, paths.Root);
+                var targets = outputs.GetOutputTargets(parsed, options.ResolvePaths(parsed).Root);
                 var detail = options.GetTextDetail(parsed);
                 var isSilent = options.IsSilent(parsed);
-                var outputCache = CreateOutputCache();
-                if (outputCache?.TryReplay(stdout, stderr) is { } exitCode)
-                {
-                    return exitCode;
-                }
-
                 using var progress = new ProgressLine(
                     stderr,
                     enabled: !isSilent,
                     everyStep: detail == TextDetail.Diagnostic
                 ).Start();
                 var scanDuration = TimeSpan.Zero;
-                var isComplete = false;
                 ScanBudget? budget = null;
                 var (renderedReports, gate) = await TimeoutRunner.RunAsync(
                     parsed.GetValue(options.TimeoutOption),
@@ -110,39 +102,25 @@ internal static class ScanCommand
                 );
                 using var reports = renderedReports;
                 progress.Clear();
-
-                // Incomplete results are not cached: a limit on CPU time or memory may not apply to the next scan.
-                if (outputCache is null || !isComplete)
+                reports.Write(stdout, stderr);
+                if (detail == TextDetail.Diagnostic)
                 {
-                    WriteResults(stdout, stderr);
+                    PhaseTimeReport.Write(stderr, budget?.GetPhaseTimes() ?? []);
+                    var writeDuration = watch.Elapsed - scanDuration;
+                    var noun = targets.Count == 1 ? "output" : "outputs";
+                    stderr.WriteLine(
+                        $"time: {scanDuration.TotalSeconds:0.0} s to scan, {writeDuration.TotalSeconds:0.0} s to write {targets.Count} {noun}"
+                    );
                 }
-                else
+
+                if (!isSilent || gate.Code != ExitCode.Passed)
                 {
-                    outputCache.WriteAndStore((int)gate.Code, stdout, stderr, WriteResults);
+                    var prefix = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
+                    var origin = resultFile is null ? "" : ", with the accepted risks and baseline of the earlier scan";
+                    stderr.WriteLine($"{prefix}: {gate.Reason}{origin}");
                 }
 
                 return (int)gate.Code;
-
-                void WriteResults(TextWriter toOutput, TextWriter toError)
-                {
-                    reports.Write(toOutput, toError);
-                    if (detail == TextDetail.Diagnostic)
-                    {
-                        PhaseTimeReport.Write(toError, budget?.GetPhaseTimes() ?? []);
-                        var writeDuration = watch.Elapsed - scanDuration;
-                        var noun = targets.Count == 1 ? "output" : "outputs";
-                        toError.WriteLine(
-                            $"time: {scanDuration.TotalSeconds:0.0} s to scan, {writeDuration.TotalSeconds:0.0} s to write {targets.Count} {noun}"
-                        );
-                    }
-
-                    if (!isSilent || gate.Code != ExitCode.Passed)
-                    {
-                        var prefix = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
-                        var origin = resultFile is null ? "" : ", with the accepted risks and baseline of the earlier scan";
-                        toError.WriteLine($"{prefix}: {gate.Reason}{origin}");
-                    }
-                }
 
                 async Task<(RenderedReports, GateResult)> ScanAndRenderAsync(CancellationToken timeoutToken)
                 {
@@ -162,7 +140,6 @@ internal static class ScanCommand
                     var assessment = resultFile is null
                         ? await ScanAndCompareAsync(request, fixScope, timeoutToken)
                         : AssessmentSource.ReadResult(resultFile);
-                    isComplete = !assessment.System.Gaps.Any(gap => gap.IsOverLimit);
                     using var monitored = budget?.StartMonitoring("preparing the reports");
                     scanDuration = watch.Elapsed;
                     var gateResult = QualityGate.Evaluate(
@@ -204,40 +181,6 @@ internal static class ScanCommand
                             ? await ScanPipeline.RunAsync(request, budget, progress, timeoutToken)
                             : await ReportFixes.ScanAsync(request, budget, progress, fixScope, timeoutToken);
                     return baseline is null ? assessment : await baseline.CompareAsync(assessment, request, timeoutToken);
-                }
-
-                // Output is cached only if it all goes to the console and the scan depends on no file outside the repository
-                // root.
-                bool CanCacheOutput() =>
-                    detail != TextDetail.Diagnostic
-                    && resultFile is null
-                    && targets.All(t => t.Path is OutputTarget.Stdout or OutputTarget.Stderr && t.Format != OutputFormat.Opsa)
-                    && !parsed.GetValue(options.ExactEvaluationOption)
-                    && !parsed.GetValue(options.RestoreOption)
-                    && parsed.GetValue(options.BinaryLogOption) is null
-                    && parsed.GetValue(options.ConfigOption) is null
-                    && parsed.GetValue(options.TimeoutOption) is null
-                    && !baselines.HasExplicitBaseline(parsed);
-
-                ConsoleOutputCache? CreateOutputCache()
-                {
-                    if (parsed.GetValue(options.NoCacheOption))
-                    {
-                        return null;
-                    }
-
-                    if (CacheLocation.GetCacheFolder(paths.Root) is not { } folder || !CanCacheOutput())
-                    {
-                        return null;
-                    }
-
-                    string[] keyParts =
-                    [
-                        .. parsed.Tokens.Select(t => t.Value),
-                        $"{options.GetScanDate(parsed):O}",
-                        .. targets.Select(t => $"{GetScreen(t)}"),
-                    ];
-                    return new ConsoleOutputCache(folder, paths, keyParts, cancellationToken);
                 }
 
                 TerminalStyle GetScreen(OutputTarget target) => outputs.GetScreen(parsed, target, stdout, stderr);

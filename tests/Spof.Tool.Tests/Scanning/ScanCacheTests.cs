@@ -3,11 +3,9 @@ using Spof.Tool.Tests.Commands;
 
 namespace Spof.Tool.Tests.Scanning;
 
-/// <summary>
-/// Verifies that a repeated scan of unchanged files returns the cached output, and that any change causes a new scan.
-/// </summary>
+/// <summary>Verifies where a scan keeps its cache, and that the cache never hides a change.</summary>
 [Collection(nameof(ProcessState))]
-public sealed class KeptScreenTests
+public sealed class ScanCacheTests
 {
     /// <summary>A busy machine would print progress, which is not part of the result.</summary>
     private static readonly string[] Silent = ["--nologo", "-v", "normal"];
@@ -33,20 +31,6 @@ public sealed class KeptScreenTests
             CreateCacheEnvironment(folder)
         );
         return $"{code}\n{output}\n{error}";
-    }
-
-    [Fact]
-    [EndToEnd]
-    public async Task A_second_scan_of_the_same_files_does_not_read_code()
-    {
-        using var folder = CreateRepository();
-        string[] scan = ["scan", folder["shop"], .. Silent];
-        var first = await SpofProcess.RunAsync(scan, CreateCacheEnvironment(folder));
-
-        var second = await ToolWithoutRoslyn.RunAsync(scan, CreateCacheEnvironment(folder));
-
-        Assert.Equal(first, second);
-        Assert.Contains("orders-db", second.Out, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -91,14 +75,5 @@ public sealed class KeptScreenTests
         );
 
         Assert.NotEmpty(Directory.GetFileSystemEntries(folder["xdg/spof"]));
-    }
-
-    [Fact]
-    public async Task A_scan_with_other_options_has_its_own_result()
-    {
-        using var folder = CreateRepository();
-        await ScanAsync(folder);
-
-        Assert.StartsWith("0\n", await ScanAsync(folder, "--fail-on", "none"), StringComparison.Ordinal);
     }
 }
