@@ -143,6 +143,25 @@ internal static class CommandHelp
         output.WriteLine("Run 'spof <command> --help' for options and exit codes, or 'spof --version' for the version.");
     }
 
+    /// <summary>Moves the options that all scanning commands have to the end, and hides the arguments of the parent command.</summary>
+    private static void Arrange(Command command)
+    {
+        var scanning = new Command("scan");
+        new ScanOptions().AddTo(scanning);
+        foreach (
+            var option in command.Options.IntersectBy(scanning.Options.Select(shared => shared.Name), own => own.Name).ToList()
+        )
+        {
+            command.Options.Remove(option);
+            command.Options.Add(option);
+        }
+
+        foreach (var argument in command.Parents.OfType<Command>().SelectMany(parent => parent.Arguments))
+        {
+            argument.Hidden = true;
+        }
+    }
+
     private static void WriteSection(TextWriter output, string heading, (string Left, string Right)[] rows)
     {
         output.WriteLine(heading);
@@ -169,6 +188,7 @@ internal static class CommandHelp
                 return (int)ExitCode.Passed;
             }
 
+            Arrange(parseResult.CommandResult.Command);
             defaultAction.MaxWidth = Width;
             var result = defaultAction.Invoke(parseResult);
             var commandName = CommandLineTypos

@@ -66,6 +66,25 @@ public sealed class CommandLineTests : IDisposable
         Assert.Contains("\n  130  ", text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("fail", "--from")]
+    [InlineData("merge", "--bundle")]
+    public async Task Help_lists_the_own_options_of_a_command_first(string command, string option)
+    {
+        var (_, output, _) = await ShopFixture.RunAsync([command, "--help"]);
+
+        Assert.Matches($@"(?s)\n  {option} .*\n  --format ", output);
+    }
+
+    [Fact]
+    public async Task The_help_of_a_subcommand_has_only_its_own_arguments()
+    {
+        var (_, output, _) = await ShopFixture.RunAsync(["prove", "init", "--help"]);
+
+        Assert.Contains(" prove init [<path>] [options]", output, StringComparison.Ordinal);
+        Assert.Single(output.Split('\n'), line => line.StartsWith("  <", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task The_help_lists_every_command_once_on_one_screen()
     {
