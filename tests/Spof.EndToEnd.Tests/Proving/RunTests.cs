@@ -160,6 +160,19 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
     }
 
     [Fact]
+    public async Task Options_add_a_silent_start_and_give_each_request_its_own_short_outage()
+    {
+        string[] skipped = ["cached", "broken-fallback", "filtered"];
+        shop.Reset(string.Concat(skipped.Select(path => "###\n# @skip\nGET {{shop}}/" + path + "\n")));
+
+        var (code, _, steps) = await shop.RunAsync("prove", "--yes", "--no-build", "--patience", "5", "--start", "--sequential");
+
+        Assert.Equal(0, code);
+        Assert.Equal(2, steps.Split('\n').Count(step => step == $"{Rates}: 3 s outage"));
+        Assert.Contains($"{Rates}: silent at startup", steps, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_run_that_tests_nothing_is_inconclusive()
     {
         shop.Reset("").Add(".spof/prove.yml", $"servers: {{ {Rates}: none }}");

@@ -435,6 +435,19 @@ public sealed class PlanTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_outside_the_settings_folder_is_sent_only_if_it_is_named()
+    {
+        _folder.Add("Shop/Shop.http", "POST {{shop}}/orders");
+
+        Assert.Contains("2 requests, repeatedly; 0 may", await RunUntilErrorAsync(), StringComparison.Ordinal);
+        Assert.Contains(
+            "3 requests, repeatedly; 1 may",
+            await RunUntilErrorAsync("--requests", _folder["Shop/Shop.http"]),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
     public async Task Init_names_an_invalid_OpenAPI_file()
     {
         _folder.Add("Shop/Shop.json", """{ "openapi": "3.0.1", "paths": """);
