@@ -1,5 +1,5 @@
 # Builds the release packages. Native AOT compiles on the target platform, so each platform has its own runner. A maintainer
-# publishes the packages manually.
+# publishes them with eng/publish.
 name: packages
 on:
   push:
@@ -7,6 +7,9 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  # The links in warnings, reports and packages lead to this repository.
+  RepositoryUrl: ${{ github.server_url }}/${{ github.repository }}
 jobs:
   portable:
     runs-on: ubuntu-latest

@@ -31,14 +31,14 @@ await createVSIX({ cwd: content, packagePath: join(output, "spof.vsix"), depende
 function writeManifest() {
   const { scripts, dependencies, devDependencies, ...manifest } = JSON.parse(readFileSync(join(source, "package.json"), "utf8"));
   manifest.version = readBuildProperty("Version");
-  manifest.repository = { type: "git", url: readBuildProperty("RepositoryUrl") };
+  manifest.repository = { type: "git", url: process.env.RepositoryUrl || readBuildProperty("RepositoryUrl") };
   manifest.files = ["**"];
   writeFileSync(join(content, "package.json"), JSON.stringify(manifest, null, 2));
 }
 
 function readBuildProperty(name) {
   const properties = readFileSync(join(repository, "Directory.Build.props"), "utf8");
-  return properties.match(`<${name}>(.+)</${name}>`)[1];
+  return properties.match(`>([^<>]+)</${name}>`)[1];
 }
 
 /** Collects the license of each package that is part of the bundle. */
