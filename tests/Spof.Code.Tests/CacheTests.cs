@@ -437,7 +437,7 @@ public sealed class CacheTests
                 MarkCachedResult(repository);
                 if (OperatingSystem.IsWindows())
                 {
-                    Assert.Skip("Modes are those of Unix.");
+                    Assert.Skip("File modes exist only on Unix.");
                 }
                 else
                 {

@@ -14,7 +14,7 @@ internal static class ExternalPrograms
 
     /// <summary>Skips the test if any of the programs is missing.</summary>
     public static void Require(params string[] names) =>
-        Array.ForEach(names, name => Assert.SkipWhen(Find(name) is null, $"{name} is not installed."));
+        Array.ForEach(names, name => Assert.SkipWhen(Find(name) is null, $"Install {name}."));
 
     public static Task<(int Code, string Out, string Error)> RunAsync(
         string folder,

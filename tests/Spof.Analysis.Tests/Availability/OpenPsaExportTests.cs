@@ -44,7 +44,7 @@ public sealed class OpenPsaExportTests
     [Fact]
     public void The_reference_solver_computes_the_same_unavailability()
     {
-        Assert.SkipUnless(File.Exists(Scram), "scram is not installed");
+        Assert.SkipUnless(File.Exists(Scram), "Install scram.");
         var folder = Directory.CreateTempSubdirectory("spof-opsa-");
         try
         {

@@ -53,7 +53,7 @@ public sealed class CapacityExampleTests
         new SystemBuilder()
             .AddComponentWithLoad("shop", 3, 210, 100, CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1), ("c", 1)))
             .AddComponentWithLoad("orders", 2, 120, 100)
-            .AddComponent(SurvivorTests.CreateAutoscaledComponent("search", 3, 0.6m, 1, null))
+            .AddComponent(RemainingCapacityTests.CreateAutoscaledComponent("search", 3, 0.6m, 1, null))
             .AddComponentWithLoad("pay-a", 1, 40, 100)
             .AddComponentWithLoad("pay-b", 1, 90, 100)
             .AddComponentWithLoad("pay-c", 1, 90, 200)

@@ -131,7 +131,7 @@ public sealed class CascadeTests
     {
         var finding = Assert.Single(
             new SystemBuilder()
-                .AddComponent(SurvivorTests.CreateAutoscaledComponent("web", 2, 0.8m, 1, 1))
+                .AddComponent(RemainingCapacityTests.CreateAutoscaledComponent("web", 2, 0.8m, 1, 1))
                 .AddEntryPoint("web", 0)
                 .Analyze()
                 .Findings

@@ -54,7 +54,10 @@ public sealed class PublishedTreeTests
     private static FaultTreeModel Read(params string?[] names)
     {
         string[] files = [.. names.OfType<string>().Select(n => Path.Combine(Folder, n))];
-        Assert.SkipUnless(files.All(File.Exists), $"no published trees in {Folder}");
+        Assert.SkipUnless(
+            files.All(File.Exists),
+            "Install the Debian package scram, or set SPOF_FAULT_TREES to its input folder."
+        );
         return OpenPsaReader.Read([.. files.Select(f => new MemoryStream(File.ReadAllBytes(f)))]);
     }
 }

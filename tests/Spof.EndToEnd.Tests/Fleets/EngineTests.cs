@@ -16,7 +16,7 @@ public sealed class EngineTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "eng/fleet-on-engines runs it.");
+        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "Run eng/fleet-on-engines.");
 
         // The package tests cover the installation of the tool. Here, the SDK stub forwards to the built tool.
         await _chain.CreateStubAsync("dotnet", "[ \"$*\" = 'tool restore' ] || exec \"$@\"\n");

@@ -23,7 +23,7 @@ internal sealed class SlurmCluster : IDisposable
         Directory.CreateDirectory(_folder["disk"]);
         Assert.SkipUnless(
             (await ExternalPrograms.RunAsync(_folder.Root, [.. Machine, "mount", "-t", "tmpfs", "disk", "disk"])).Code == 0,
-            "The nodes of Slurm need root, with the right to make namespaces and to mount."
+            "Run it as root, with the right to create namespaces and to mount."
         );
 
         // Shortens the timeouts. By default, Slurm waits five minutes for an unresponsive node and holds a requeued job for two

@@ -19,7 +19,7 @@ public sealed class SlurmTests : IAsyncLifetime
     {
         Assert.SkipUnless(
             Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1",
-            "eng/fleet-on-engines runs it, where Slurm is installed."
+            "Install Slurm, and run eng/fleet-on-engines."
         );
         await _slurm.StartAsync();
     }

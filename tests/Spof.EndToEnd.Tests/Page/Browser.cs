@@ -36,7 +36,7 @@ public sealed class Browser : IAsyncLifetime
 
     public async Task<IPage> NewPageAsync(int width = 1440)
     {
-        Assert.SkipWhen(_browser is null, "There is no Chromium; SPOF_BROWSER can name one.");
+        Assert.SkipWhen(_browser is null, "Install Chromium, or set SPOF_BROWSER to its path.");
         var page = await _browser.NewPageAsync();
         page.DefaultTimeout = 300_000;
         await page.SetViewportAsync(new() { Width = width, Height = 900 });

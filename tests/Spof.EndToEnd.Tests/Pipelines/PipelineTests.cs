@@ -17,7 +17,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The stand-in for the SDK is a script of Unix.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The fake SDK is a Unix script.");
         _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
         _base = await ExternalPrograms.CommitAsync(_shop.Folder);
         _shop.Write("deploy/app.yaml", ShopFixture.Manifest);

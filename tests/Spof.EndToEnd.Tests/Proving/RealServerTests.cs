@@ -60,7 +60,7 @@ public sealed class RealServerTests
     public async Task Outages_of_real_servers_have_the_predicted_effect()
     {
         var installed = Path.Join(Repository.Root, "artifacts", "tools", "servers", "bin", "rabbitmq-server");
-        Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists(installed), "The servers are not installed.");
+        Assert.SkipUnless(OperatingSystem.IsLinux() && File.Exists(installed), "Run samples/install-servers on Linux.");
         using var shop = new ProofFolder(Program, "Npgsql/10.0.3", "StackExchange.Redis/3.4.35", "RabbitMQ.Client/7.2.2");
         shop.Add("compose.yaml", Compose).Add(".spof/prove.yml", Settings);
 

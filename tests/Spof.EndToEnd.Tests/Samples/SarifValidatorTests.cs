@@ -16,7 +16,7 @@ public sealed class SarifValidatorTests
     public async Task The_public_validator_finds_no_error_with_the_code_scanning_rules_on(string sample, bool titlesByFinding)
     {
         var program = Environment.GetEnvironmentVariable("SPOF_SARIF_MULTITOOL");
-        Assert.SkipWhen(string.IsNullOrEmpty(program), "SPOF_SARIF_MULTITOOL names no validator.");
+        Assert.SkipWhen(string.IsNullOrEmpty(program), "Install the SARIF Multitool, and set SPOF_SARIF_MULTITOOL to its path.");
 
         var folder = Directory.CreateTempSubdirectory("spof-sarif-").FullName;
         try

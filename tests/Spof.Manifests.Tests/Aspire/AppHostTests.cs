@@ -396,21 +396,28 @@ public sealed class AppHostTests
     [InlineData("", "pg 1, cache 1, api 3 after pg Healthy, web 1 after api Healthy, tool 1", VolumeKind.Claim)]
     [InlineData(Compose, "pg 1, cache 1, stock 1, api 1 after pg Started, web 1 after api Started, tool 1", VolumeKind.Host)]
     [InlineData(Cluster, "pg 1, cache 1, api 3, web 1, tool 1", VolumeKind.Ephemeral)]
-    public void The_recorded_AppHost_matches_the_output_of_each_publisher(string environment, string workloads, VolumeKind volume)
+    public void Each_publisher_decides_the_replicas_the_order_and_the_volumes(
+        string environment,
+        string workloads,
+        VolumeKind volume
+    )
     {
-        var table = Path.GetFullPath(Path.Join(AppContext.BaseDirectory, "../../../../../../shared/oracles/tables/aspire.json"));
-        Assert.SkipUnless(File.Exists(table), "the measured tables are absent");
+        var program = $$"""
+            var b = DistributedApplication.CreateBuilder(args);
+            var loans = b.AddPostgres("pg").WithDataVolume().AddDatabase("loans");
+            var cache = b.AddRedis("cache");
+            b.AddProject<Projects.Stock>("stock").WithReplicas(0);
+            var api = b.AddProject<Projects.Api>("api").WithReplicas(3).WithReference(cache).WithReference(loans).WaitFor(loans);
+            api.WithReference(b.AddExternalService("fines", "https://fines.acme.io/"));
+            b.AddProject<Projects.Web>("web").WithReference(api).WaitFor(api);
+            b.AddExecutable("tool", "python", "../Tool", "main.py").PublishAsDockerFile();
+            b.AddContainer("unpublished", "busybox").ExcludeFromManifest();
+            if (b.ExecutionContext.IsRunMode) { b.AddContainer("devonly", "mailpit"); }
+            {{environment}}
+            b.Build().Run();
+            """;
 
-        var model = Read(
-            "",
-            (
-                "Host/AppHost.cs",
-                $"{JsonNode.Parse(File.ReadAllText(table))![0]!["files"]!["Program.cs"]}".Replace(
-                    "b.Build",
-                    environment + "b.Build"
-                )
-            )
-        );
+        var model = Read("", ("Host/AppHost.cs", program));
 
         Assert.Equal(
             workloads,

@@ -95,7 +95,7 @@ public sealed class ConceptTests
     [Fact]
     public void The_concept_table_matches_the_catalog()
     {
-        var path = Path.Join(Corpus.FindCheckout()!.FullName, "docs", "manifests.md");
+        var path = Path.Join(Spof.Tool.Tests.Repository.Root, "docs", "manifests.md");
         var rows = ResourceCatalog
             .Concepts.Values.Where(c => GetRule(c.Name) is not null)
             .OrderBy(c => GetRule(c.Name), StringComparer.Ordinal)

@@ -4,12 +4,12 @@ using Spof.Model;
 
 namespace Spof.Manifests.Tests.Compose;
 
-/// <summary>Reads a temporary test folder or a folder of the corpus.</summary>
+/// <summary>Provides the Compose deployments of a model.</summary>
 internal sealed class ComposeScan
 {
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    private ComposeScan(ManifestModel model)
+    public ComposeScan(ManifestModel model)
     {
         Model = model;
         Targets = [.. model.Targets.Where(t => t.Kind == TargetKind.Compose)];
@@ -57,33 +57,5 @@ internal sealed class ComposeScan
         {
             root.Delete(recursive: true);
         }
-    }
-
-    /// <summary>Reads a folder of the corpus. Skips the test if the corpus is not available.</summary>
-    public static ComposeScan ReadCorpus(string tree)
-    {
-        var root = FindCorpusFolder(tree);
-        Assert.SkipUnless(root is not null, "the corpus is not there");
-        return new ComposeScan(ManifestReader.Read(new ManifestReaderOptions { Root = root }));
-    }
-
-    private static string? FindCorpusFolder(string tree)
-    {
-        for (var folder = new DirectoryInfo(AppContext.BaseDirectory); folder is not null; folder = folder.Parent)
-        {
-            if (!File.Exists(Path.Combine(folder.FullName, "SpofAnalyzers.sln")))
-            {
-                continue;
-            }
-
-            var beside = Path.Combine(folder.Parent?.FullName ?? folder.FullName, "shared", "corpus", tree);
-            if (Directory.Exists(beside))
-            {
-                return beside;
-            }
-        }
-
-        var named = Path.Combine(Environment.GetEnvironmentVariable("SPOF_CORPUS") ?? "", tree);
-        return Path.IsPathRooted(named) && Directory.Exists(named) ? named : null;
     }
 }

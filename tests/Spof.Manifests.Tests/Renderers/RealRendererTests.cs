@@ -217,31 +217,6 @@ public sealed class RealRendererTests
         AssertSame(tree, "");
     }
 
-    /// <summary>Supports manual runs on third-party repositories.</summary>
-    [Fact]
-    public void All_charts_and_overlays_in_a_configured_folder_match_the_real_tools()
-    {
-        var root = Environment.GetEnvironmentVariable("SPOF_RENDER_TREE");
-        Assert.SkipWhen(root is null, "SPOF_RENDER_TREE names no folder.");
-        var files = RenderResult.ListFiles(root);
-
-        var units = (
-            from path in files.Paths
-            where
-                (KustomizeBuilder.IsKustomization(path) || RepositoryPath.GetFileName(path) == HelmChart.FileName)
-                && !HelmChart.IsChartInternalFile(path, files)
-            let folder = RepositoryPath.GetFolder(path)
-            let real = RenderResult.RenderWithRealTool(Path.Join(root, folder))
-            where real is not null
-            select RenderResult.RenderBuiltIn(files, folder).FindDifferencesFrom(real).Select(d => $"\n{folder} {d}").ToList()
-        ).ToList();
-
-        Assert.True(
-            units.TrueForAll(u => u.Count == 0),
-            $"{units.Count(u => u.Count == 0)} of {units.Count} are the same{string.Concat(units.SelectMany(u => u))}"
-        );
-    }
-
     private static void AssertSame(TempTree tree, string folder)
     {
         var real = RenderResult.RenderWithRealTool(Path.Join(tree.Root, folder));

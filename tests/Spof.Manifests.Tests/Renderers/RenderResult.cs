@@ -46,7 +46,10 @@ internal sealed record RenderResult(List<Value> Objects, List<Gap> Gaps)
     /// <summary>Returns the output of a real tool, or null if it fails. Skips the test if the tool is not installed.</summary>
     public static string? Run(string folder, params string[] command)
     {
-        Assert.SkipUnless(File.Exists(Path.Join(Tools, command[0])), $"SPOF_RENDERERS names no folder with {command[0]}.");
+        Assert.SkipUnless(
+            File.Exists(Path.Join(Tools, command[0])),
+            $"Install {command[0]} in a folder, and set SPOF_RENDERERS to it."
+        );
         using var tool = Process.Start(
             new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..])
             {

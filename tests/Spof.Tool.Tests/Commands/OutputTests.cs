@@ -98,7 +98,7 @@ public sealed class OutputTests : IDisposable
     [Fact]
     public async Task An_output_that_cannot_be_written_does_not_affect_the_other_outputs()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "The device that is always full is one of Linux.");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux has /dev/full.");
         var (code, text, error) = await _shop.ScanAsync("-o", "json=/dev/full", "-o", _shop.GetPath("shop.sarif"));
 
         Assert.Equal(2, code);

@@ -112,7 +112,7 @@ public sealed class SetUpTests : IDisposable
     [Fact]
     public async Task Bash_completes_commands_options_and_their_values()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Its bash may be that of another system.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "On Windows, bash may belong to WSL.");
         const string Ask =
             """ask() { COMP_LINE=$1; COMP_POINT=${#1}; read -ra COMP_WORDS <<<"$1"; COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); _spof; echo "${COMPREPLY[*]}"; }""";
         var script =

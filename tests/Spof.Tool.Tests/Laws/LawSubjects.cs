@@ -9,7 +9,7 @@ using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Laws;
 
-/// <summary>The systems on which the laws must hold: the samples, the corpus, random graphs and random programs.</summary>
+/// <summary>The systems on which the laws must hold: the samples, the results of an ecosystem check, random graphs and random programs.</summary>
 internal static class LawSubjects
 {
     private static readonly int GraphsPerSubject = RandomCases.GetCount(10);
@@ -25,11 +25,9 @@ internal static class LawSubjects
             var results = Environment.GetEnvironmentVariable("SPOF_ECOSYSTEM_RESULTS") is { } folder
                 ? Directory.GetFiles(folder, "*.spof.json.gz")
                 : [];
-            var trees = Repository.Corpus is { } corpus ? Directory.GetDirectories(corpus).Select(d => Path.GetFileName(d)!) : [];
             return
             [
                 .. Samples.Select(name => ("sample", name)),
-                .. trees.Order(StringComparer.Ordinal).Select(name => ("corpus", name)),
                 .. results.Order(StringComparer.Ordinal).Select(path => ("ecosystem", path)),
                 .. Enumerable.Range(0, 6).Select(seed => ("graphs", $"{seed}")),
                 .. Enumerable.Range(0, 6).Select(seed => ("programs", $"{seed}")),
@@ -41,7 +39,6 @@ internal static class LawSubjects
         kind switch
         {
             "sample" => [await Scanned.ScanSampleAsync(name)],
-            "corpus" => [await Scanned.ScanCorpusAsync(name)],
             "ecosystem" => [ReadResult(name)],
             "programs" => [await ScanProgramsAsync(int.Parse(name))],
             _ => [.. Enumerable.Range(int.Parse(name) * GraphsPerSubject, GraphsPerSubject).Select(CreateGraph)],

@@ -14,12 +14,6 @@ internal static class Scanned
     /// <summary>Scans all samples as one repository.</summary>
     public static Task<Assessment> ScanAllSamplesAsync() => ScanFolderAsync(Path.Combine(Repository.Root, "samples"));
 
-    public static Task<Assessment> ScanCorpusAsync(string name)
-    {
-        Assert.SkipWhen(Repository.Corpus is null, "The corpus of real manifests is not beside this checkout.");
-        return ScanFolderAsync(Path.Combine(Repository.Corpus!, name));
-    }
-
     public static Task<Assessment> ScanFolderAsync(string folder)
     {
         lock (Scans)

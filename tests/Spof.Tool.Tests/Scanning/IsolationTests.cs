@@ -76,7 +76,7 @@ public sealed class IsolationTests
     [Fact]
     public async Task The_same_project_creates_marker_files_if_it_is_run()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The trap is set with the commands of Unix.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The test uses Unix commands.");
         using var folder = CreateMaliciousProject()
             .WithFile(
                 "repo/Directory.Build.props",
@@ -110,7 +110,7 @@ public sealed class IsolationTests
     /// </summary>
     private static async Task RequireNamespacesAsync()
     {
-        Assert.SkipUnless(OperatingSystem.IsLinux(), "Network namespaces are a thing of Linux.");
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux has network namespaces.");
         try
         {
             using var process = Process.Start(
@@ -121,12 +121,12 @@ public sealed class IsolationTests
                 }
             )!;
             var (code, routes, _) = await SpofProcess.WaitForExitAsync(process);
-            Assert.SkipWhen(code != 0, "This machine lets no user make a network namespace.");
+            Assert.SkipWhen(code != 0, "Allow this user to create network namespaces.");
             Assert.Single(routes.Trim().Split('\n'));
         }
         catch (System.ComponentModel.Win32Exception)
         {
-            Assert.Skip("There is no unshare on this machine.");
+            Assert.Skip("Install unshare.");
         }
     }
 }

@@ -12,7 +12,7 @@ public sealed class StoppedScanTests
     /// <summary>Creates a project whose SDK evaluation signals that it has started and then never ends.</summary>
     private static TemporaryFolder CreateHangingProject()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The commands are those of Unix.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The test uses Unix commands.");
         return new TemporaryFolder()
             .WithFile(
                 "App/App.csproj",
@@ -82,10 +82,7 @@ public sealed class StoppedScanTests
     [Fact]
     public async Task An_interrupted_scan_exits_with_130_and_leaves_nothing_behind()
     {
-        Assert.SkipWhen(
-            IgnoresSignal(2),
-            "What runs in the background of a shell ignores interrupts, and so does what it starts."
-        );
+        Assert.SkipWhen(IgnoresSignal(2), "Run the tests in the foreground; background jobs ignore interrupts.");
         using var folder = CreateHangingProject();
         using var scan = SpofProcess.Start(GetScanArguments(folder));
         var child = await WaitForEvaluationStartAsync(folder, scan);

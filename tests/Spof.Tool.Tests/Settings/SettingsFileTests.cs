@@ -73,7 +73,7 @@ public sealed class SettingsFileTests : IDisposable
     [InlineData("/srv", "/srv2/shop", false)]
     public void Folder_containment_compares_whole_path_segments(string folder, string path, bool expected)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows separates otherwise.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows uses another separator.");
         Assert.Equal(expected, Files.ScanRoot.IsSameOrUnder(folder, path));
     }
 

@@ -29,7 +29,7 @@ public sealed class RealCodeTests
     [Fact]
     public async Task Every_diagnostic_in_the_corpus_has_a_verdict()
     {
-        Assert.SkipWhen(Corpus.Count == 0, "SPOF_CORPUS has no folder with C# projects");
+        Assert.SkipWhen(Corpus.Count == 0, "Set SPOF_CORPUS to a folder of repositories with C# projects.");
         foreach (var folder in Corpus)
         {
             using var tree = RealTree.CopyOf(folder);
