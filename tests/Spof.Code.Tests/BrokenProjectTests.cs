@@ -22,7 +22,7 @@ public sealed class BrokenProjectTests
         """;
 
     private const string Healthy = "api.stripe.com";
-    private const string Broken = "api.twilio.com";
+    private const string Unhealthy = "api.twilio.com";
 
     private static string CreateClient(string host) => Payments.Replace("HOST", host, StringComparison.Ordinal);
 
@@ -33,14 +33,14 @@ public sealed class BrokenProjectTests
     ) => $"<Project Sdk=\"{sdk}\">\n<PropertyGroup>{frameworks}<OutputType>Exe</OutputType></PropertyGroup>\n{body}\n</Project>";
 
     /// <summary>Creates a healthy project and a second project for the test to break.</summary>
-    private static Repository CreateWithHealthyProject(string project, string folder = "Broken") =>
+    private static Repository CreateWithHealthyProject(string project, string folder = "Unhealthy") =>
         new Repository()
             .AddFile("Healthy/Healthy.csproj", CreateProject())
             .AddFile("Healthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
             .AddFile("Healthy/Payments.cs", CreateClient(Healthy))
-            .AddFile($"{folder}/Broken.csproj", project)
+            .AddFile($"{folder}/Unhealthy.csproj", project)
             .AddFile($"{folder}/Program.cs", "System.Console.WriteLine(Payments.GetAsync());")
-            .AddFile($"{folder}/Payments.cs", CreateClient(Broken));
+            .AddFile($"{folder}/Payments.cs", CreateClient(Unhealthy));
 
     private static string[] GetHosts(CodeModel model, string project) =>
         [
@@ -52,10 +52,10 @@ public sealed class BrokenProjectTests
                 .Distinct(),
         ];
 
-    private static void AssertHasFacts(CodeModel model, params string[] broken)
+    private static void AssertHasFacts(CodeModel model, params string[] unhealthy)
     {
         Assert.Equal([Healthy], GetHosts(model, "Healthy"));
-        Assert.Equal(broken, GetHosts(model, "Broken"));
+        Assert.Equal(unhealthy, GetHosts(model, "Unhealthy"));
         Assert.DoesNotContain(model.Gaps, g => g.At.Path.StartsWith("Healthy/", StringComparison.Ordinal));
     }
 
@@ -73,16 +73,16 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Equal(
             GapKind.Unread,
             GetGapAt(
                 model,
-                "Broken/Broken.csproj:1",
+                "Unhealthy/Unhealthy.csproj:1",
                 "Packages not found, so calls into them can only be matched by name: Acme.Gone."
             ).Kind
         );
-        Assert.Equal(["Acme.Gone"], model.Projects.Single(p => p.AssemblyName == "Broken").Load.PackagesMissing);
+        Assert.Equal(["Acme.Gone"], model.Projects.Single(p => p.AssemblyName == "Unhealthy").Load.PackagesMissing);
     }
 
     [Theory]
@@ -94,12 +94,15 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
-        Assert.Equal(GapKind.Unread, GetGapAt(model, "Broken/Broken.csproj:1", "SDK 'Acme.Build.Sdk' is not a .NET SDK").Kind);
+        AssertHasFacts(model, Unhealthy);
+        Assert.Equal(
+            GapKind.Unread,
+            GetGapAt(model, "Unhealthy/Unhealthy.csproj:1", "SDK 'Acme.Build.Sdk' is not a .NET SDK").Kind
+        );
         Assert.Equal(
             isExact,
             model.Gaps.Any(g =>
-                g.At.ToString() == "Broken/Broken.csproj:1"
+                g.At.ToString() == "Unhealthy/Unhealthy.csproj:1"
                 && g.Reason.StartsWith("--exact:", StringComparison.Ordinal)
                 && g.IsError
             )
@@ -127,7 +130,7 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync();
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Empty(model.Gaps);
     }
 
@@ -141,7 +144,7 @@ public sealed class BrokenProjectTests
         var model = await repository.ReadAsync(isExact: true);
 
         Assert.Equal([Healthy], GetHosts(model, "Healthy"));
-        Assert.Equal([Broken], GetHosts(model, "Broken"));
+        Assert.Equal([Unhealthy], GetHosts(model, "Unhealthy"));
         Assert.All(model.Projects, p => Assert.Equal("source", p.Load.Loader));
         var gap = Assert.Single(model.Gaps);
         Assert.Equal(("global.json", GapKind.Error), (gap.At.Path, gap.Kind));
@@ -166,18 +169,18 @@ public sealed class BrokenProjectTests
         var source = await repository.ReadAsync();
         var exact = await repository.ReadAsync(isExact: true);
 
-        AssertHasFacts(source, Broken);
-        GetGapAt(source, "Broken/Broken.csproj:3", reason);
-        AssertHasFacts(exact, Broken);
-        GetGapAt(exact, "Broken/Broken.csproj:3", reason);
-        Assert.True(GetGapAt(exact, "Broken/Broken.csproj:1", "--exact: the SDK cannot evaluate the project (MSB").IsError);
+        AssertHasFacts(source, Unhealthy);
+        GetGapAt(source, "Unhealthy/Unhealthy.csproj:3", reason);
+        AssertHasFacts(exact, Unhealthy);
+        GetGapAt(exact, "Unhealthy/Unhealthy.csproj:3", reason);
+        Assert.True(GetGapAt(exact, "Unhealthy/Unhealthy.csproj:1", "--exact: the SDK cannot evaluate the project (MSB").IsError);
         Assert.Equal(["exact", "source"], exact.Projects.Select(p => p.Load.Loader));
     }
 
     [Theory]
     [InlineData(
         "Shop.slnx",
-        """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Broken/Broken.csproj" /><Project Path="V/V.vbproj" /><Project Path="F/F.fsproj" /><Project Path="Gone/Gone.csproj" /></Solution>"""
+        """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Unhealthy/Unhealthy.csproj" /><Project Path="V/V.vbproj" /><Project Path="F/F.fsproj" /><Project Path="Gone/Gone.csproj" /></Solution>"""
     )]
     [InlineData(
         "Shop.sln",
@@ -185,7 +188,7 @@ public sealed class BrokenProjectTests
             Microsoft Visual Studio Solution File, Format Version 12.00
             Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Healthy", "Healthy\Healthy.csproj", "{00000000-0000-0000-0000-000000000001}"
             EndProject
-            Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Broken", "Broken\Broken.csproj", "{00000000-0000-0000-0000-000000000002}"
+            Project("{9A19103F-16F7-4668-BE54-9A1E7A4F7556}") = "Unhealthy", "Unhealthy\Unhealthy.csproj", "{00000000-0000-0000-0000-000000000002}"
             EndProject
             Project("{F184B08F-C81C-45F6-A57F-5ABD9991F28F}") = "V", "V\V.vbproj", "{00000000-0000-0000-0000-000000000003}"
             EndProject
@@ -211,7 +214,7 @@ public sealed class BrokenProjectTests
         var whole = await repository.ReadAsync(target: name);
         var part = await repository.ReadAsync(target: "Shop.slnf");
 
-        AssertHasFacts(whole, Broken);
+        AssertHasFacts(whole, Unhealthy);
         GetGapAt(whole, "V/V.vbproj:1", "Visual Basic project; not read.");
         GetGapAt(whole, "F/F.fsproj:1", "F# project; not read.");
         Assert.True(GetGapAt(whole, name + ":1", "Project 'Gone/Gone.csproj' does not exist.").IsError);
@@ -232,7 +235,7 @@ public sealed class BrokenProjectTests
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
                   <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
-                  <ItemGroup><ProjectReference Include="../Broken/Broken.csproj" /></ItemGroup>
+                  <ItemGroup><ProjectReference Include="../Unhealthy/Unhealthy.csproj" /></ItemGroup>
                 </Project>
                 """
             )
@@ -243,7 +246,7 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         Assert.True(
             Assert.Single(model.Gaps, g => g.Reason.EndsWith("is circular and is ignored.", StringComparison.Ordinal)).IsError
@@ -263,15 +266,15 @@ public sealed class BrokenProjectTests
                 )
         );
         using var repository = CreateWithHealthyProject(CreateProject())
-            .AddFile("Broken/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
-            .AddFile("Broken/Program.cs", "System.Console.WriteLine(Payments.GetAsync() + Names.Name11999);");
-        Assert.True(new FileInfo(repository["Broken/Names.g.cs"]).Length > 1024 * 1024);
+            .AddFile("Unhealthy/Names.g.cs", "public static class Names\n{\n" + body + "}\n")
+            .AddFile("Unhealthy/Program.cs", "System.Console.WriteLine(Payments.GetAsync() + Names.Name11999);");
+        Assert.True(new FileInfo(repository["Unhealthy/Names.g.cs"]).Length > 1024 * 1024);
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Empty(model.Gaps);
-        Assert.NotNull(repository.Compile("Broken/Broken.csproj").GetTypeByMetadataName("Names"));
+        Assert.NotNull(repository.Compile("Unhealthy/Unhealthy.csproj").GetTypeByMetadataName("Names"));
     }
 
     [Theory]
@@ -280,15 +283,16 @@ public sealed class BrokenProjectTests
     public async Task An_unreadable_source_file_is_reported(bool isExact)
     {
         using var repository = CreateWithHealthyProject(CreateProject());
-        SymbolicLinks.CreateToFile(repository["Broken/Circle.cs"], repository["Broken/Circle.cs"]);
-        SymbolicLinks.CreateToFile(repository["Broken/Away.cs"], Path.Combine(repository.Outside, "Away.cs"));
+        SymbolicLinks.CreateToFile(repository["Unhealthy/Circle.cs"], repository["Unhealthy/Circle.cs"]);
+        SymbolicLinks.CreateToFile(repository["Unhealthy/Away.cs"], Path.Combine(repository.Outside, "Away.cs"));
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
-        Assert.True(GetGapAt(model, "Broken/Circle.cs:1", "File cannot be read").IsError);
+        AssertHasFacts(model, Unhealthy);
+        Assert.True(GetGapAt(model, "Unhealthy/Circle.cs:1", "File cannot be read").IsError);
         Assert.Contains(model.Gaps, g =>
-            g.At.Path is "Broken/Away.cs" or "Broken/Broken.csproj" && g.Reason.Contains("Away.cs", StringComparison.Ordinal)
+            g.At.Path is "Unhealthy/Away.cs" or "Unhealthy/Unhealthy.csproj"
+                && g.Reason.Contains("Away.cs", StringComparison.Ordinal)
             || g.Reason.Contains("outside the scanned root", StringComparison.Ordinal)
         );
     }
@@ -297,19 +301,19 @@ public sealed class BrokenProjectTests
     public async Task A_source_file_without_read_permission_is_reported()
     {
         Assert.SkipWhen(Environment.IsPrivilegedProcess, "Run it as a user who is not root.");
-        using var repository = CreateWithHealthyProject(CreateProject()).AddFile("Broken/Secret.cs", "class Secret;");
+        using var repository = CreateWithHealthyProject(CreateProject()).AddFile("Unhealthy/Secret.cs", "class Secret;");
         if (OperatingSystem.IsWindows())
         {
             Assert.Skip("File modes exist only on Unix.");
             return;
         }
 
-        File.SetUnixFileMode(repository["Broken/Secret.cs"], UnixFileMode.None);
+        File.SetUnixFileMode(repository["Unhealthy/Secret.cs"], UnixFileMode.None);
 
         var model = await repository.ReadAsync();
 
-        AssertHasFacts(model, Broken);
-        Assert.True(GetGapAt(model, "Broken/Secret.cs:1", "access is denied").IsError);
+        AssertHasFacts(model, Unhealthy);
+        Assert.True(GetGapAt(model, "Unhealthy/Secret.cs:1", "access is denied").IsError);
     }
 
     [Theory]
@@ -328,7 +332,7 @@ public sealed class BrokenProjectTests
                 )
             )
             .AddFile("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
-            .AddFile("Broken/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
+            .AddFile("Unhealthy/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
             .AddFile(
                 "Shared/Mail.cs",
                 CreateClient("api.sendgrid.com").Replace("class Payments", "class Mail", StringComparison.Ordinal)
@@ -336,13 +340,13 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, "api.sendgrid.com", Broken);
+        AssertHasFacts(model, "api.sendgrid.com", Unhealthy);
         Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         var finding = Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Shared/Mail.cs");
-        Assert.Equal(("code:Other", "code:Other code:Broken"), (finding.ProjectId, finding.Properties["projects"]));
+        Assert.Equal(("code:Other", "code:Other code:Unhealthy"), (finding.ProjectId, finding.Properties["projects"]));
         Assert.False(
             Assert
-                .Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Broken/Payments.cs")
+                .Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Unhealthy/Payments.cs")
                 .Properties.ContainsKey("projects")
         );
         Assert.Empty(model.Gaps);
@@ -357,7 +361,7 @@ public sealed class BrokenProjectTests
         using var repository = CreateWithHealthyProject(CreateProject(import, "Microsoft.NET.Sdk.Web"))
             .AddFile("Other/Other.csproj", CreateProject(import, "Microsoft.NET.Sdk.Web"))
             .AddFile("Other/Program.cs", "System.Console.WriteLine(Mail.GetAsync());")
-            .AddFile("Broken/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
+            .AddFile("Unhealthy/Program.cs", "System.Console.WriteLine(Mail.GetAsync() + Payments.GetAsync().Result);")
             .AddFile(
                 "Shared/Shared.shproj",
                 """<Project ToolsVersion="14.0"><Import Project="Shared.projitems" Label="Shared" /></Project>"""
@@ -372,12 +376,12 @@ public sealed class BrokenProjectTests
             )
             .AddFile(
                 "Shop.slnx",
-                """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Broken/Broken.csproj" /><Project Path="Other/Other.csproj" /><Project Path="Shared/Shared.shproj" /></Solution>"""
+                """<Solution><Project Path="Healthy/Healthy.csproj" /><Project Path="Unhealthy/Unhealthy.csproj" /><Project Path="Other/Other.csproj" /><Project Path="Shared/Shared.shproj" /></Solution>"""
             );
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, "api.sendgrid.com", Broken);
+        AssertHasFacts(model, "api.sendgrid.com", Unhealthy);
         Assert.Equal(["api.sendgrid.com"], GetHosts(model, "Other"));
         Assert.Single(model.Findings, f => f.RuleId == "SPOF3001" && f.Evidence[0].At.Path == "Shared/Mail.cs");
         Assert.Empty(model.Gaps);
@@ -396,7 +400,7 @@ public sealed class BrokenProjectTests
             )
             .AddFile("Extra/Extra.cs", "class Extra;")
             .AddFile(
-                "Broken/Old.cs",
+                "Unhealthy/Old.cs",
                 """
                 public class Old
                 {
@@ -415,11 +419,11 @@ public sealed class BrokenProjectTests
 
         var model = await repository.ReadAsync(isExact: isExact);
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Equal(
             [
-                "Broken/Broken.csproj:1 Analyzed for net10.0; code only for netstandard2.0 is not read: Broken/Old.cs:7.",
-                "Broken/Broken.csproj:1 Analyzed for net10.0; files only for netstandard2.0 are not read: Extra/Extra.cs.",
+                "Unhealthy/Unhealthy.csproj:1 Analyzed for net10.0; code only for netstandard2.0 is not read: Unhealthy/Old.cs:7.",
+                "Unhealthy/Unhealthy.csproj:1 Analyzed for net10.0; files only for netstandard2.0 are not read: Extra/Extra.cs.",
             ],
             model.Gaps.Select(g => $"{g.At} {g.Reason}")
         );
@@ -438,35 +442,35 @@ public sealed class BrokenProjectTests
             .AddFile(
                 "Other/Other.csproj",
                 CreateProject(
-                    """<ItemGroup><ProjectReference Include="../Broken/Broken.csproj" /></ItemGroup>""",
+                    """<ItemGroup><ProjectReference Include="../Unhealthy/Unhealthy.csproj" /></ItemGroup>""",
                     frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"
                 )
             )
-            .AddFile("Broken/Broken.csproj", "<Project><PropertyGroup>")
-            .AddFile("Broken/Bad.cs", "class Bad {{{")
+            .AddFile("Unhealthy/Unhealthy.csproj", "<Project><PropertyGroup>")
+            .AddFile("Unhealthy/Bad.cs", "class Bad {{{")
             .AddFile("global.json", """{ "sdk": { "version": "99.0.100" } }""")
             .AddFile("V/V.vbproj", CreateProject())
             .AddFile("F/F.fsproj", CreateProject())
             .AddFile("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>")
-            .AddFile("Broken.sln", "no solution");
+            .AddFile("Unhealthy.sln", "no solution");
         await File.WriteAllBytesAsync(
-            repository["Broken/Binary.cs"],
+            repository["Unhealthy/Binary.cs"],
             [0, 1, 2, 0, 0, 0, 0, 255, 0],
             TestContext.Current.CancellationToken
         );
 
         var model = await repository.ReadAsync();
 
-        AssertHasFacts(model, Broken);
+        AssertHasFacts(model, Unhealthy);
         Assert.Equal(
             [
-                "Broken.sln",
-                "Broken/Broken.csproj",
+                "Unhealthy.sln",
+                "Unhealthy/Unhealthy.csproj",
                 "F/F.fsproj",
                 "Other/Other.csproj",
-                "Broken/Bad.cs",
-                "Broken/Binary.cs",
-                "Broken/Broken.csproj",
+                "Unhealthy/Bad.cs",
+                "Unhealthy/Binary.cs",
+                "Unhealthy/Unhealthy.csproj",
                 "V/V.vbproj",
             ],
             model.Gaps.Select(g => g.At.Path).Distinct()

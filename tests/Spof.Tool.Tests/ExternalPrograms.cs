@@ -2,19 +2,11 @@ using System.Diagnostics;
 
 namespace Spof.Tool.Tests;
 
-/// <summary>Finds and runs the external programs that tests use.</summary>
+/// <summary>Runs the external programs that tests use.</summary>
 internal static class ExternalPrograms
 {
-    /// <summary>Returns the path of the first program found on the PATH or in SPOF_RENDERERS, or null if none is found.</summary>
-    public static string? Find(params string[] names) =>
-        $"{Environment.GetEnvironmentVariable("SPOF_RENDERERS")}{Path.PathSeparator}{Environment.GetEnvironmentVariable("PATH")}"
-            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .SelectMany(folder => names.Select(name => Path.Join(folder, name + (OperatingSystem.IsWindows() ? ".exe" : ""))))
-            .FirstOrDefault(File.Exists);
-
     /// <summary>Skips the test if any of the programs is missing.</summary>
-    public static void Require(params string[] names) =>
-        Array.ForEach(names, name => Assert.SkipWhen(Find(name) is null, $"Install {name}."));
+    public static void Require(params string[] names) => Array.ForEach(names, name => ProgramLocator.Require(name));
 
     public static Task<(int Code, string Out, string Error)> RunAsync(
         string folder,
@@ -22,8 +14,7 @@ internal static class ExternalPrograms
         params (string Name, string Value)[] environment
     )
     {
-        Require(command[0]);
-        var start = new ProcessStartInfo(Find(command[0])!, command[1..])
+        var start = new ProcessStartInfo(ProgramLocator.Require(command[0]), command[1..])
         {
             WorkingDirectory = folder,
             RedirectStandardOutput = true,

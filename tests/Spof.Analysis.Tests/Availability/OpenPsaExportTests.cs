@@ -13,12 +13,10 @@ namespace Spof.Analysis.Tests.Availability;
 /// <summary>Tests that the Open-PSA export of a system has the same unavailability as the system.</summary>
 public sealed class OpenPsaExportTests
 {
-    private const string Scram = "/usr/bin/scram";
-
     [Fact]
     public void An_export_that_is_read_back_has_the_same_unavailability()
     {
-        var asked = 0;
+        var compared = 0;
         for (var seed = 0; seed < 150; seed++)
         {
             var target = RandomSystems.Create(seed);
@@ -34,17 +32,16 @@ public sealed class OpenPsaExportTests
                     $"{estimate.EntryPointId}-{estimate.Mode.ToString().ToLowerInvariant()}"
                 );
                 Assert.Equal(estimate.Percent!.Value, 100 * (1 - FaultTreeSolution.Solve(top).Probability!.Value), 1e-8);
-                asked++;
+                compared++;
             }
         }
 
-        Assert.True(asked > 300, $"{asked} asked");
+        Assert.True(compared > 300, $"{compared} compared");
     }
 
     [Fact]
     public void The_reference_solver_computes_the_same_unavailability()
     {
-        Assert.SkipUnless(File.Exists(Scram), "Install scram.");
         var folder = Directory.CreateTempSubdirectory("spof-opsa-");
         try
         {
@@ -86,7 +83,10 @@ public sealed class OpenPsaExportTests
     private static Dictionary<string, double> Solve(string file)
     {
         using var scram = Process.Start(
-            new ProcessStartInfo(Scram, ["--bdd", "--probability", "true", file]) { RedirectStandardOutput = true }
+            new ProcessStartInfo(ProgramLocator.Require("scram"), ["--bdd", "--probability", "true", file])
+            {
+                RedirectStandardOutput = true,
+            }
         )!;
         var report = XDocument.Load(scram.StandardOutput.BaseStream);
         scram.WaitForExit();

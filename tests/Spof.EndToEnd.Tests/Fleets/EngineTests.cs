@@ -16,8 +16,6 @@ public sealed class EngineTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1", "Run eng/fleet-on-engines.");
-
         // The package tests cover the installation of the tool. Here, the SDK stub forwards to the built tool.
         await _chain.CreateStubAsync("dotnet", "[ \"$*\" = 'tool restore' ] || exec \"$@\"\n");
     }
@@ -67,7 +65,7 @@ public sealed class EngineTests : IAsyncLifetime
         Assert.Equal(await _chain.GetReferenceResultAsync(), result);
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task GNU_parallel_runs_the_shards_and_then_the_merge()
     {
         ExternalPrograms.Require("parallel");
@@ -77,7 +75,7 @@ public sealed class EngineTests : IAsyncLifetime
         );
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task The_pods_of_an_indexed_job_share_a_volume()
     {
         var jobs = Read("k8s/indexed-job.yml");
@@ -99,7 +97,7 @@ public sealed class EngineTests : IAsyncLifetime
         );
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task The_GitHub_matrix_passes_its_artifacts_to_the_merge()
     {
         var jobs = Read("github/fleet.yml").Single()["jobs"]!;
@@ -138,7 +136,7 @@ public sealed class EngineTests : IAsyncLifetime
         await AssertMatchesReferenceAsync(shards, $"merge/{FindStep(merge, "uses", "actions/upload")["with"]!["path"]!.Text}");
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task The_GitLab_parallel_job_passes_its_artifacts_to_the_merge()
     {
         var jobs = Read("gitlab/fleet.yml").Single();
@@ -165,7 +163,7 @@ public sealed class EngineTests : IAsyncLifetime
         await AssertMatchesReferenceAsync(shards, $"merge/{Artifact(merge)}");
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task The_Azure_slices_pass_their_artifacts_to_the_merge_in_sibling_folders()
     {
         var jobs = Read("azure/fleet.yml").Single()["jobs"]!.Items;
@@ -205,7 +203,7 @@ public sealed class EngineTests : IAsyncLifetime
         );
     }
 
-    [Theory]
+    [OptInTheory("SPOF_TEST_ENGINES")]
     [InlineData("github", "fail-fast", "actionlint")]
     [InlineData("gitlab", "expire_in", "check-jsonschema", "--builtin-schema", "vendor.gitlab-ci")]
     [InlineData(
@@ -230,7 +228,7 @@ public sealed class EngineTests : IAsyncLifetime
         Assert.False(said.Contains("as-written.yml", StringComparison.Ordinal), said);
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task A_real_API_server_accepts_the_jobs_with_the_documented_commands_and_rejects_a_misspelled_key()
     {
         ExternalPrograms.Require("etcd", "kube-apiserver", "kubectl", "envsubst");
@@ -247,12 +245,12 @@ public sealed class EngineTests : IAsyncLifetime
             .WithFile("misspelt.yml", text.Replace("parallelism", "paralelism"));
         await _chain.CreateStubAsync(
             "kubectl",
-            $"exec '{ExternalPrograms.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n"
+            $"exec '{ProgramLocator.Find("kubectl")}' --kubeconfig=/dev/null --cache-dir=cache --server=https://127.0.0.1:{ports[2]} --certificate-authority=apiserver.crt --token={token} \"$@\"\n"
         );
         using var etcd = new Daemon(
             Folder["etcd.log"],
             [
-                ExternalPrograms.Find("etcd")!,
+                ProgramLocator.Find("etcd")!,
                 "--data-dir",
                 Folder["etcd"],
                 "--listen-client-urls",
@@ -266,7 +264,7 @@ public sealed class EngineTests : IAsyncLifetime
         using var server = new Daemon(
             Folder["server.log"],
             [
-                ExternalPrograms.Find("kube-apiserver")!,
+                ProgramLocator.Find("kube-apiserver")!,
                 "--etcd-servers",
                 store,
                 "--bind-address=127.0.0.1",

@@ -17,10 +17,6 @@ public sealed class SlurmTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        Assert.SkipUnless(
-            Environment.GetEnvironmentVariable("SPOF_TEST_ENGINES") == "1",
-            "Install Slurm, and run eng/fleet-on-engines."
-        );
         await _slurm.StartAsync();
     }
 
@@ -53,7 +49,7 @@ public sealed class SlurmTests : IAsyncLifetime
             string.Concat(Directory.GetFiles(Folder["logs"], "scan-*").Select(File.ReadAllText))
         );
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task The_shard_of_a_failed_node_resumes_on_the_other_node_with_the_interrupted_repository()
     {
         // The first clone hangs and records the node that it runs on.
@@ -61,7 +57,7 @@ public sealed class SlurmTests : IAsyncLifetime
         Folder.WithFile("repos.txt", $"repos/desk\nrepos/orders\nrepos/prices\nfile://{Folder["repos/stock"]}");
         await _chain.CreateStubAsync(
             "git",
-            $"[ \"$1\" = clone ] && ln -s \"$SLURMD_NODENAME\" '{Folder["node"]}' && sleep infinity\nexec '{ExternalPrograms.Find("git")}' \"$@\"\n"
+            $"[ \"$1\" = clone ] && ln -s \"$SLURMD_NODENAME\" '{Folder["node"]}' && sleep infinity\nexec '{ProgramLocator.Find("git")}' \"$@\"\n"
         );
         var undisturbed = await _chain.GetReferenceResultAsync();
 
@@ -75,7 +71,7 @@ public sealed class SlurmTests : IAsyncLifetime
         Assert.Equal(["orders"], GetRepositoriesWithOutcome("unchanged"));
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task A_full_disk_marks_no_repository_as_failed_and_delays_the_report_until_the_shard_completes()
     {
         var (undisturbed, ballast) = (await _chain.GetReferenceResultAsync(), Path.Join(_slurm.GetDiskPath("n2"), "ballast"));
@@ -97,7 +93,7 @@ public sealed class SlurmTests : IAsyncLifetime
         Assert.Equal(_chain.Names, GetRepositoriesWithOutcome("scanned"));
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task An_unreadable_repository_is_a_gap_until_it_becomes_readable()
     {
         var undisturbed = await _chain.GetReferenceResultAsync();
@@ -113,7 +109,7 @@ public sealed class SlurmTests : IAsyncLifetime
         Assert.Equal(_chain.Names, GetRepositoriesWithOutcome("scanned"));
     }
 
-    [Fact]
+    [OptInFact("SPOF_TEST_ENGINES")]
     public async Task Two_concurrent_merges_write_the_same_output_as_one()
     {
         var undisturbed = await _chain.GetReferenceResultAsync();

@@ -14,11 +14,10 @@ public sealed class OtherCompilerTests(PackedPackage package)
         </Project>
         """;
 
-    [Fact]
+    [OptInFact("SPOF_TEST_COMPILER")]
     public async Task A_layered_solution_has_the_same_warnings_as_with_the_current_SDK()
     {
         var compiler = Environment.GetEnvironmentVariable("SPOF_TEST_COMPILER");
-        Assert.SkipWhen(compiler is null, "Run eng/windows.");
         var properties = $"""
             <CscToolPath>{Path.GetDirectoryName(compiler)}</CscToolPath>
             <CscToolExe>{Path.GetFileName(compiler)}</CscToolExe>

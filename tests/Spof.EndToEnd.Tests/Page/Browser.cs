@@ -14,13 +14,7 @@ public sealed class Browser : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        if (
-            (
-                Environment.GetEnvironmentVariable("SPOF_BROWSER")
-                ?? ExternalPrograms.Find("chromium", "chromium-browser", "google-chrome")
-            ) is
-            { } path
-        )
+        if (ProgramLocator.Find("chromium") is { } path)
         {
             _browser = await Puppeteer.LaunchAsync(
                 new()
@@ -36,7 +30,7 @@ public sealed class Browser : IAsyncLifetime
 
     public async Task<IPage> NewPageAsync(int width = 1440)
     {
-        Assert.SkipWhen(_browser is null, "Install Chromium, or set SPOF_BROWSER to its path.");
+        Assert.SkipWhen(_browser is null, ProgramLocator.DescribeInstallation("chromium"));
         var page = await _browser.NewPageAsync();
         page.DefaultTimeout = 300_000;
         await page.SetViewportAsync(new() { Width = width, Height = 900 });

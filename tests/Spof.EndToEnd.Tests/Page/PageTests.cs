@@ -116,7 +116,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         Assert.Equal("Without orders-db: no service is affected.", await GetTextAsync(page, "[role=status]"));
     }
 
-    [Theory]
+    [ProgramTheory("chromium")]
     [InlineData("light", 1440)]
     [InlineData("dark", 390)]
     public async Task Axe_finds_no_violation_and_nothing_overlaps_or_is_clipped_in_any_view(string theme, int width)
@@ -170,7 +170,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         Assert.StartsWith("GET /ordersrequires orders-db", await GetTextAsync(page, ".routes li"), StringComparison.Ordinal);
     }
 
-    [Theory]
+    [ProgramTheory("chromium")]
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
     public async Task The_page_shows_each_service_in_the_state_that_the_fail_command_reports(string sample)

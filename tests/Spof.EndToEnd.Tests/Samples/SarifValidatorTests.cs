@@ -10,13 +10,12 @@ namespace Spof.EndToEnd.Tests.Samples;
 /// </summary>
 public sealed class SarifValidatorTests
 {
-    [Theory]
+    [ProgramTheory("sarif")]
     [InlineData("FragileShop", true)]
     [InlineData("ResilientShop", false)]
     public async Task The_public_validator_finds_no_error_with_the_code_scanning_rules_on(string sample, bool titlesByFinding)
     {
-        var program = Environment.GetEnvironmentVariable("SPOF_SARIF_MULTITOOL");
-        Assert.SkipWhen(string.IsNullOrEmpty(program), "Install the SARIF Multitool, and set SPOF_SARIF_MULTITOOL to its path.");
+        var program = ProgramLocator.Require("sarif");
 
         var folder = Directory.CreateTempSubdirectory("spof-sarif-").FullName;
         try

@@ -68,7 +68,7 @@ public sealed class BicepTests
     /// <summary>
     /// A template with user-defined types compiles to the second JSON format, in which resources have symbolic names.
     /// </summary>
-    [Theory]
+    [ProgramTheory("bicep")]
     [EndToEnd]
     [InlineData("var more = 1")]
     [InlineData(

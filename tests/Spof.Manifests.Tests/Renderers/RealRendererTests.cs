@@ -138,7 +138,7 @@ public sealed class RealRendererTests
         AssertSame(tree, "");
     }
 
-    [Theory]
+    [ProgramTheory("kustomize")]
     [InlineData("namePrefix: a-\nnameSuffix: -z\nnamespace: library")]
     [InlineData(
         "patchesJSON6902: [{ target: { kind: Service, name: shelf }, patch: '- { op: add, path: /spec/type, value: NodePort }' }]"
@@ -188,7 +188,7 @@ public sealed class RealRendererTests
     }
 
     /// <summary>With a custom schema, Kustomize merges only the lists that the schema specifies.</summary>
-    [Theory]
+    [ProgramTheory("kustomize")]
     [InlineData("openapi: { path: schema.yaml }")]
     [InlineData("")]
     public void A_schema_determines_how_lists_are_patched(string field)

@@ -11,9 +11,6 @@ namespace Spof.Manifests.Tests.Renderers;
 /// <summary>Holds the objects of a chart or overlay, and compares the built-in renderer with the real tool.</summary>
 internal sealed record RenderResult(List<Value> Objects, List<Gap> Gaps)
 {
-    /// <summary>The folder that contains the real tools, or null if none is configured.</summary>
-    public static string? Tools { get; } = Environment.GetEnvironmentVariable("SPOF_RENDERERS");
-
     public static ScannedFiles ListFiles(string root) =>
         new(root, ManifestFileLister.List(new() { Root = root }, default).Paths, int.MaxValue);
 
@@ -46,12 +43,8 @@ internal sealed record RenderResult(List<Value> Objects, List<Gap> Gaps)
     /// <summary>Returns the output of a real tool, or null if it fails. Skips the test if the tool is not installed.</summary>
     public static string? Run(string folder, params string[] command)
     {
-        Assert.SkipUnless(
-            File.Exists(Path.Join(Tools, command[0])),
-            $"Install {command[0]} in a folder, and set SPOF_RENDERERS to it."
-        );
         using var tool = Process.Start(
-            new ProcessStartInfo(Path.Join(Tools, command[0]), command[1..])
+            new ProcessStartInfo(ProgramLocator.Require(command[0]), command[1..])
             {
                 WorkingDirectory = folder,
                 RedirectStandardOutput = true,

@@ -25,13 +25,12 @@ public sealed class CodeFixExampleTests
         Assert.Matches(@"\n +[-+] ", await folder.RunAsync(GetArguments(rule)));
     }
 
-    [Theory]
+    [OptInTheory("SPOF_NATIVE_BUILD")]
     [EndToEnd]
     [MemberData(nameof(ListRulesWithFixAsync))]
     public async Task A_native_build_proposes_the_same_edit(string rule)
     {
         var nativeBuild = Environment.GetEnvironmentVariable("SPOF_NATIVE_BUILD");
-        Assert.SkipWhen(nativeBuild is null, "SPOF_NATIVE_BUILD does not name the folder of a Native AOT build.");
         using var folder = CreateExample(rule);
 
         var (_, output, error) = await SpofProcess.RunAsync(

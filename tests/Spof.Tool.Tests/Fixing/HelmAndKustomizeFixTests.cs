@@ -46,7 +46,7 @@ public sealed class HelmAndKustomizeFixTests
             .. valuesFiles.SelectMany(file => new[] { "-f", "chart/" + file }),
         ]);
 
-    [Theory]
+    [ProgramTheory("helm")]
     [InlineData("replicaCount: 1\n")]
     [InlineData("# Nothing differs yet.\n")]
     [InlineData("image: web")]
@@ -156,7 +156,7 @@ public sealed class HelmAndKustomizeFixTests
         Assert.Empty(folder.ChangedPaths);
     }
 
-    [Theory]
+    [ProgramTheory("kustomize")]
     [InlineData("")]
     [InlineData("replicas:\n- name: web\n  count: 1\n")]
     [InlineData(

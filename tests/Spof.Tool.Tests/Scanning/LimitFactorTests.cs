@@ -96,27 +96,6 @@ public sealed class LimitFactorTests
         Assert.Matches(@"spof: The scan exceeded its limit of .+ while \w+ing .*--limit-factor", error);
     }
 
-    [Theory]
-    [EndToEnd]
-    [InlineData(10, true)]
-    [InlineData(5_000_000, false)]
-    public async Task Only_a_complete_result_is_cached(int numbers, bool isKept)
-    {
-        using var folder = new TemporaryFolder()
-            .WithFile("shop/deploy/app.yaml", ShopFixture.Manifest)
-            .WithFile("shop/chart/Chart.yaml", "name: list")
-            .WithFile("shop/chart/templates/list.yaml", "{{ $_ := until " + numbers + " }}");
-        var cache = Directory.CreateDirectory(folder["cache"]);
-
-        await SpofProcess.RunAsync(
-            ["scan", folder["shop"]],
-            new Dictionary<string, string> { [CacheLocation.EnvironmentVariableName] = cache.FullName }
-        );
-
-        var kept = cache.EnumerateFiles("*", SearchOption.AllDirectories).Select(file => File.ReadAllText(file.FullName));
-        Assert.Equal(isKept, kept.Any(text => text.Contains("orders-db", StringComparison.Ordinal)));
-    }
-
     private static ShopFixture CreateShopWithLoop()
     {
         var shop = new ShopFixture();

@@ -147,6 +147,7 @@ public sealed class LinkTests : IDisposable
     public async Task A_cache_inside_the_repository_is_not_used(string cache, bool isUsed)
     {
         CreateLinks("linked=../outside");
+        _top.WithFile("repo/Web/Web.csproj", ShopFixture.WebProject).WithFile("repo/Web/Program.cs", ShopFixture.WebProgram);
 
         await ProcessState.RunSpofAsync(
             ["scan", _top["repo"]],

@@ -42,7 +42,7 @@ public sealed class ScratchFolderTests : IAsyncLifetime
     {
         _top.WithFile(
             "bin/git",
-            $"#!/bin/sh\ncase \"$*\" in *ls-tree*) touch '{_top["blocked"]}'; read -r line; exit 1 ;; esac\nexec '{ExternalPrograms.Find("git")}' \"$@\"\n"
+            $"#!/bin/sh\ncase \"$*\" in *ls-tree*) touch '{_top["blocked"]}'; read -r line; exit 1 ;; esac\nexec '{ProgramLocator.Find("git")}' \"$@\"\n"
         );
         return ExternalPrograms.RunAsync(_top.Root, ["chmod", "+x", "bin/git"]);
     }

@@ -26,7 +26,7 @@ public sealed class RealCodeTests
         AssertAnalyzed(scan);
     }
 
-    [Fact]
+    [OptInFact("SPOF_CORPUS")]
     public async Task Every_diagnostic_in_the_corpus_has_a_verdict()
     {
         Assert.SkipWhen(Corpus.Count == 0, "Set SPOF_CORPUS to a folder of repositories with C# projects.");

@@ -1,7 +1,8 @@
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.FaultTrees.OpenPsa;
+using Spof.Analysis.Tests.FaultTrees;
 
-namespace Spof.Analysis.Tests.FaultTrees;
+namespace Spof.PublicFiles;
 
 /// <summary>
 /// Tests published fault trees with known results. The trees are not in this repository: the Debian package <c>scram</c> installs
