@@ -1,6 +1,5 @@
 using Spof.Analysis.FaultTrees;
 using Spof.Analysis.FaultTrees.OpenPsa;
-using Spof.Analysis.Tests.FaultTrees;
 
 namespace Spof.PublicFiles;
 
@@ -32,7 +31,11 @@ public sealed class PublishedTreeTests
         var model = Read(gates, events);
         foreach (var engine in Enum.GetValues<FaultTreeEngine>())
         {
-            var solution = FaultTreeTestHelpers.Solve(model, options: new FaultTreeOptions { Engine = engine });
+            var solution = FaultTreeSolution.Solve(
+                FaultTreeCompiler.Compile(model),
+                new() { Engine = engine },
+                TestContext.Current.CancellationToken
+            );
             Assert.Equal(counts, string.Join(' ', solution.CutSets!.CountByOrder.Skip(1)));
 
             // The tolerance matches the number of published digits.

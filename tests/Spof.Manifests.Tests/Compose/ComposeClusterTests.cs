@@ -131,6 +131,25 @@ public class ComposeClusterTests
     }
 
     [Theory]
+    [InlineData("main", "5000: pg")]
+    [InlineData("other", "")]
+    public void A_proxy_without_a_configuration_routes_to_the_Patroni_members_of_its_scope(string scope, string expected)
+    {
+        var scan = ComposeScan.Read(
+            $$"""
+            services:
+              pg: { image: patroni, scale: 3, environment: { PATRONI_SCOPE: main, PATRONI_NAME: pg, PATRONI_ETCD_HOSTS: 'etcd:2379' } }
+              proxy: { image: haproxy, ports: ['5000:5000'], environment: { PATRONI_SCOPE: {{scope}} } }
+            """
+        );
+
+        Assert.Equal(
+            expected,
+            string.Concat(scan.Target.Routes.Select(route => $"{route.ListenPort}: {route.Backends.Single().Address.Host}"))
+        );
+    }
+
+    [Theory]
     [InlineData("synchronous_mode: true", "synchronous_mode_strict: true", true)]
     [InlineData("synchronous_mode: quorum", "synchronous_mode_strict: 'on'", true)]
     [InlineData("synchronous_mode: true", "# synchronous_mode_strict: true", false)]

@@ -82,6 +82,17 @@ public sealed class PlatformDependencyTests
     }
 
     [Theory]
+    [InlineData("image: busybox, command: [nc, -z, db, '5432']", "required")]
+    [InlineData("image: acme/wait4x, args: [http, 'http://db:5432']", "required")]
+    [InlineData("image: busybox, command: [echo, 'http://db:5432']", "none")]
+    public void An_init_container_can_wait_without_a_shell(string container, string expected)
+    {
+        var pod = $$"""      initContainers: [{ name: wait, {{container}} }]""";
+
+        Assert.Equal(expected, Describe(ReadWorkload(CreateDeployment(pod: pod)).PlatformDependencies));
+    }
+
+    [Theory]
     [InlineData("registry.shop.svc:5000/orders:latest", "required")]
     [InlineData("registry.shop.svc:5000/orders:1", "unknown")]
     [InlineData("registry.acme.io/orders:latest", "none")]

@@ -35,6 +35,25 @@ public sealed class ReleaseTests
         Assert.Equal(expected, string.Join('|', builds.Select(build => $"{build.Image} starts {build.Build.EntryAssembly}")));
     }
 
+    [Fact]
+    public void A_GitLab_job_builds_the_image_that_its_variables_name()
+    {
+        const string Pipeline = """
+            variables: { IMAGE: shop/front }
+            build:
+              script: [cd build, docker build -t $IMAGE .]
+            """;
+        using var tree = new TempTree(
+            (".gitlab-ci.yml", Pipeline),
+            ("build/Dockerfile", Dockerfile),
+            ("Api/Api.csproj", "<Project />")
+        );
+
+        var build = Assert.Single(tree.Read().ImageBuilds, build => build.Image.Length > 0);
+
+        Assert.Equal(("shop/front", "Api"), (build.Image, build.Build.EntryAssembly));
+    }
+
     [Theory]
     [InlineData("-a $ARCH --no-restore -o /out", "back/src/Api/Api.csproj")]
     [InlineData("-c Release --no-restore ../Admin", "back/src/Admin/Admin.csproj")]
