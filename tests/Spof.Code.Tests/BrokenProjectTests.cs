@@ -446,13 +446,13 @@ public sealed class BrokenProjectTests
                     frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"
                 )
             )
-            .AddFile("Unhealthy/Unhealthy.csproj", "<Project><PropertyGroup>")
+            .AddFile("Broken/Broken.csproj", "<Project><PropertyGroup>")
             .AddFile("Unhealthy/Bad.cs", "class Bad {{{")
             .AddFile("global.json", """{ "sdk": { "version": "99.0.100" } }""")
             .AddFile("V/V.vbproj", CreateProject())
             .AddFile("F/F.fsproj", CreateProject())
             .AddFile("Shop.slnx", "<Solution><Project Path=\"Healthy/Healthy.csproj\" /></Solution>")
-            .AddFile("Unhealthy.sln", "no solution");
+            .AddFile("Broken.sln", "no solution");
         await File.WriteAllBytesAsync(
             repository["Unhealthy/Binary.cs"],
             [0, 1, 2, 0, 0, 0, 0, 255, 0],
@@ -464,8 +464,8 @@ public sealed class BrokenProjectTests
         AssertHasFacts(model, Unhealthy);
         Assert.Equal(
             [
-                "Unhealthy.sln",
-                "Unhealthy/Unhealthy.csproj",
+                "Broken.sln",
+                "Broken/Broken.csproj",
                 "F/F.fsproj",
                 "Other/Other.csproj",
                 "Unhealthy/Bad.cs",

@@ -16,7 +16,7 @@ internal sealed partial class WriteFinder : IIntrinsic
 
     /// <summary>Gets the start of a statement that changes data. The rest of it may be appended later.</summary>
     [GeneratedRegex(
-        @"(^|[;(])\s*(INSERT\s+(OR\s+\w+\s+)?INTO\s|UPDATE\s+\S+(\s*$|(\s+\w+){0,2}\s+SET\s)|DELETE\s+FROM\s|MERGE\s+INTO\s|(TRUNCATE|DROP)\s+TABLE\s)",
+        @"(^|[;(])[ \t]*(INSERT\s+(OR\s+\w+\s+)?INTO\s|UPDATE\s+\S+(\s*$|(\s+\w+){0,2}\s+SET\s)|DELETE\s+FROM\s|MERGE\s+INTO\s|(TRUNCATE|DROP)\s+TABLE\s)",
         RegexOptions.IgnoreCase | RegexOptions.Multiline | RegexOptions.ExplicitCapture
     )]
     private static partial Regex SqlWrite { get; }

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis.CodeFixes;
 using Spof.Fixing.Code;
+using Spof.Reporting;
 
 namespace Spof.Tool.Tests.Fixing;
 
@@ -14,5 +15,13 @@ public sealed class CodeFixCatalogTests
             .Except([typeof(SpofAnalyzers.CodeFixes.MissingFallbackCodeFix)]);
 
         Assert.Equal(providers.ToHashSet(), CodeFixCatalog.Entries.Select(entry => entry.Provider.GetType()).ToHashSet());
+    }
+
+    [Fact]
+    public void The_page_of_each_rule_with_a_fix_says_so()
+    {
+        var fixedRules = CodeFixCatalog.Entries.SelectMany(entry => entry.Provider.FixableDiagnosticIds);
+
+        Assert.Empty(fixedRules.Except(RuleBook.All.Where(page => page.HasCodeFix).Select(page => page.Id)));
     }
 }
