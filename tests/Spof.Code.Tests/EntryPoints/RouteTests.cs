@@ -314,6 +314,30 @@ public sealed class RouteTests
         );
 
     [Fact]
+    public async Task An_action_that_returns_a_view_component_has_its_dependencies() =>
+        Assert.Equal(
+            "GET /count: Ships\nGET /logo:\nstart-up:",
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                "",
+                """
+                public class WidgetController : Controller
+                {
+                    [HttpGet("/count")] public IActionResult Count() => ViewComponent("Count");
+                    [HttpGet("/logo")] public IActionResult Logo() => ViewComponent(typeof(LogoViewComponent));
+                }
+
+                public class CountViewComponent(NpgsqlDataSource ships) : ViewComponent
+                {
+                    public async Task<IViewComponentResult> InvokeAsync() => Content($"{await ships.CountAsync()}");
+                }
+
+                public class LogoViewComponent : ViewComponent { public IViewComponentResult Invoke() => Content("logo"); }
+                """
+            )
+        );
+
+    [Fact]
     public async Task The_evaluation_of_circular_constants_terminates() =>
         Assert.Equal(
             "GET /{Paths.A}:\nstart-up:",

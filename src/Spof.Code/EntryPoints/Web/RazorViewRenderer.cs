@@ -94,6 +94,9 @@ internal sealed class RazorViewRenderer(CallGraph graph) : IIntrinsic
             case "View" or "PartialView" when call.Receiver is Instance { Type: { IsSource: true } owner }:
                 RenderViewResult(call, owner, renderScope);
                 return Value.Unknown;
+            case "ViewComponent" when call.Receiver is Instance { Type.IsSource: true }:
+                InvokeViewComponent(call, renderScope);
+                return Value.Unknown;
             case "RenderPartial"
             or "RenderPartialAsync"
             or "Partial"
