@@ -113,7 +113,9 @@ public sealed class AdviceReport(
     }
 
     private static string DescribeDoubleFailure(IReadOnlyList<string> pair) =>
-        pair[0] == pair[1] ? $"two instances of '{pair[0]}'" : $"'{pair[0]}' with '{pair[1]}'";
+        pair is [var first, var second] && first == second
+            ? $"two instances of '{first}'"
+            : string.Join(" with ", pair.Select(name => $"'{name}'"));
 
     private static string FormatNumber(double number) => number.ToString("0.##", CultureInfo.InvariantCulture);
 }
