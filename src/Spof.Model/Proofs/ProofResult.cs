@@ -212,9 +212,16 @@ public sealed record ProofResult(
             .Where(HasOnlyUntestedRoutes)
             .Select(claims => claims.Key)
             .ToList();
-        return untested.Count == 0
+        if (untested.Count > 0)
+        {
+            return $"No route that calls {Phrases.FormatList(untested)} was tested. Write a request for one, or set the server to 'none'.";
+        }
+
+        // A failing request may call a dependency that the scan did not find, and then has no claim.
+        var hasWorkingCall = Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
+        return hasWorkingCall || Traces.All(trace => trace.Outcome.IsSuccess)
             ? null
-            : $"No route that calls {Phrases.FormatList(untested)} was tested. Write a request for one, or set the server to 'none'.";
+            : "Each request that may call a dependency fails without an outage.";
     }
 
     /// <summary>Probes, the start, and routes that work without calling the dependency say nothing about the routes that call it.</summary>

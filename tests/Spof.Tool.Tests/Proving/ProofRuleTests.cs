@@ -130,6 +130,27 @@ public sealed class ProofRuleTests
             new ProofResult([], [.. others, .. claims], []).FindInconclusiveReason(isTraceOnly: false);
     }
 
+    [Theory]
+    [InlineData(OutcomeKind.Succeeded, false)]
+    [InlineData(OutcomeKind.Failed, true)]
+    public void Failing_requests_make_a_run_inconclusive_even_if_the_scan_predicts_no_call(OutcomeKind kind, bool isInconclusive)
+    {
+        var claim = new Claim("db", "shop", Claim.StartupSubject, ProofPhase.RefusedAtStartup, Prediction.Works)
+        {
+            Verdict = ClaimVerdict.Confirmed,
+        };
+        RequestTrace[] traces =
+        [
+            new("shop", "GET /", new(OutcomeKind.Succeeded, "200", 0), [], null),
+            new("shop", "GET /orders", new(kind, "", 0), [], null),
+        ];
+
+        Assert.Equal(
+            isInconclusive,
+            new ProofResult([.. traces], [claim], []).FindInconclusiveReason(isTraceOnly: false) is not null
+        );
+    }
+
     [Fact]
     public void A_short_outage_is_compared_with_the_last_one_of_the_same_routes()
     {
