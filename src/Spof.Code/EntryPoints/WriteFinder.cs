@@ -92,7 +92,7 @@ internal sealed partial class WriteFinder : IIntrinsic
             _ => false,
         };
 
-    /// <summary>Returns a call of a client that has an effect. A request with a route is judged by its receiver.</summary>
+    /// <summary>Returns a remote call with the given effect. Calls with a known route are skipped; <c>spof prove</c> checks their target.</summary>
     private static SyntaxNode? FindRemoteCall(CallNode node, DataEffect effect)
     {
         foreach (var edge in node.Edges)

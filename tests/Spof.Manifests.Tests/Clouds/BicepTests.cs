@@ -1,10 +1,5 @@
-using System.IO.Enumeration;
 using Spof.Manifests.Clouds;
-using Spof.Manifests.Clouds.Arm;
-using Spof.Manifests.Expressions;
-using Spof.Manifests.Tests.Renderers;
 using Spof.Manifests.Tests.Scanning;
-using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Tests.Clouds;
 
