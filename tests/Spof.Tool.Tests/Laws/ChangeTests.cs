@@ -60,7 +60,7 @@ public sealed class ChangeTests
     [MemberData(nameof(Subjects))]
     public async Task Another_instance_adds_no_single_point_of_failure_and_no_downtime(string kind, string name)
     {
-        foreach (var (before, after) in await ChangeEachAsync(kind, name, IsStateless, AddInstance))
+        foreach (var (before, after) in await ChangeEachAsync(kind, name, c => IsStateless(c) && !IsOverloaded(c), AddInstance))
         {
             Assert.Empty(GetCertainFailures(after).Except(GetCertainFailures(before)));
             Assert.All(Compare(before, after), availability => Assert.False(availability.After < availability.Before - 1e-9));
@@ -111,6 +111,13 @@ public sealed class ChangeTests
                 Instances: { IsExact: true, Min: > 0 }
             }
         && component.Placements.IsEmpty;
+
+    /// <summary>
+    /// Returns true if the load requires more instances than exist. The estimate omits that outage but requires every instance,
+    /// so it rises with each one until they can carry the load.
+    /// </summary>
+    private static bool IsOverloaded(Component component) =>
+        component.Capacity is { } capacity && capacity.GetRequiredInstances(capacity.Load) > component.Instances.Min;
 
     private static DeploymentTarget AddInstance(DeploymentTarget target, Component component) =>
         Replace(target, component with { Instances = Count.FromExact(component.Instances.Min!.Value + 1) });
