@@ -619,7 +619,7 @@ public sealed class EntryPointTests
         var cluster = TestModels.CreateCluster([TestModels.CreateWorkload("a")]);
         var other = cluster with { Id = "k8s:dev", OtherEnvironment = "dev" };
         var system = Linker.Link(
-            CodeModel.Empty,
+            new CodeModel(),
             new ManifestModel { Targets = [cluster, other] },
             new LinkOptions { SystemName = "shop" }
         );
@@ -649,7 +649,7 @@ public sealed class EntryPointTests
             Workloads = [TestModels.CreateWorkload("a")],
         };
         var system = Linker.Link(
-            CodeModel.Empty,
+            new CodeModel(),
             new ManifestModel { Targets = [compose, TestModels.CreateCluster([TestModels.CreateWorkload("a")])] },
             new LinkOptions { SystemName = "shop", AnalyzedTarget = judged }
         );

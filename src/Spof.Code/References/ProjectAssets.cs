@@ -89,21 +89,6 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         }
     }
 
-    /// <summary>Returns the package folders that an assets file lists. Empty if the file is invalid.</summary>
-    /// <exception cref="IOException">The file cannot be opened.</exception>
-    public static string[] ReadPackageFolders(string path)
-    {
-        try
-        {
-            using var document = Parse(path);
-            return [.. ReadPackageFolders(document.RootElement)];
-        }
-        catch (Exception e) when (e is JsonException or InvalidDataException or InvalidOperationException)
-        {
-            return [];
-        }
-    }
-
     private static bool IsNuGetCode(string code) => code is ['N', 'U', _, _, _, _] && code[2..].All(char.IsAsciiDigit);
 
     private static JsonDocument Parse(string path)

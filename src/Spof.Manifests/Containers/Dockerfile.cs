@@ -1,10 +1,9 @@
 namespace Spof.Manifests.Containers;
 
 /// <summary>Represents a parsed Dockerfile.</summary>
-/// <param name="Path">The path relative to the scanned root. For an inline Dockerfile, the path of the Compose file.</param>
 /// <param name="Stages">The build stages in order, one per FROM instruction.</param>
 /// <param name="Gaps">The parts that could not be read.</param>
-internal sealed record Dockerfile(string Path, ImmutableArray<DockerfileStage> Stages, ImmutableArray<Gap> Gaps)
+internal sealed record Dockerfile(ImmutableArray<DockerfileStage> Stages, ImmutableArray<Gap> Gaps)
 {
     /// <summary>Returns the named stage, or the last stage if the name is null. Returns null if there is no such stage.</summary>
     public DockerfileStage? FindTargetStage(string? name) =>
@@ -112,8 +111,7 @@ internal sealed record DockerfileCopy(
 /// <summary>Represents a RUN instruction.</summary>
 /// <param name="Words">The words of the command line, with quotes removed and known variables expanded.</param>
 /// <param name="WorkingFolder">The absolute working directory in the image.</param>
-/// <param name="At">The location of the instruction.</param>
-internal sealed record DockerfileRun(ImmutableArray<string> Words, string WorkingFolder, SourcePosition At);
+internal sealed record DockerfileRun(ImmutableArray<string> Words, string WorkingFolder);
 
 /// <summary>Represents an ENTRYPOINT or CMD instruction.</summary>
 /// <param name="Words">The words of the command. The shell form is split as a shell would split it.</param>

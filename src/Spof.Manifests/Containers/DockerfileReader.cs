@@ -33,7 +33,7 @@ internal static class DockerfileReader
         if (text.Contains('\0'))
         {
             gaps.Add(new Gap(new SourcePosition(path, 1), "Dockerfile is not a text file", GapKind.Error));
-            return new Dockerfile(path, [], gaps.ToImmutable());
+            return new Dockerfile([], gaps.ToImmutable());
         }
 
         var parser = new DockerfileParser(buildArguments, gaps);
@@ -48,7 +48,7 @@ internal static class DockerfileReader
             gaps.Add(new Gap(new SourcePosition(path, 1 + lineOffset), "Dockerfile has no FROM", GapKind.Error));
         }
 
-        return new Dockerfile(path, [.. parser.Stages], gaps.ToImmutable());
+        return new Dockerfile([.. parser.Stages], gaps.ToImmutable());
     }
 
     private sealed class DockerfileParser(
@@ -274,9 +274,7 @@ internal static class DockerfileReader
             var text =
                 instruction.HereDocuments.Count == 0 ? instruction.Arguments : string.Join('\n', instruction.HereDocuments);
             var words = CommandLineTokenizer.ParseExecForm(text) ?? CommandLineTokenizer.Split(text);
-            stage.RunInstructions.Add(
-                new DockerfileRun([.. words.Select(w => Expand(w).Text)], stage.WorkingFolder, instruction.At)
-            );
+            stage.RunInstructions.Add(new DockerfileRun([.. words.Select(w => Expand(w).Text)], stage.WorkingFolder));
         }
 
         private void ApplyExpose(DockerfileInstruction instruction, DockerfileStageBuilder stage)

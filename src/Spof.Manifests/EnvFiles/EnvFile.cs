@@ -1,7 +1,6 @@
 namespace Spof.Manifests.EnvFiles;
 
 /// <summary>Represents a parsed env file.</summary>
-/// <param name="Path">The path relative to the scanned root.</param>
 /// <param name="Variables">The variables in file order. A later variable overrides an earlier one with the same name.</param>
 /// <param name="Gaps">The lines that could not be read.</param>
-internal sealed record EnvFile(string Path, ImmutableArray<EnvVariable> Variables, ImmutableArray<Gap> Gaps);
+internal sealed record EnvFile(ImmutableArray<EnvVariable> Variables, ImmutableArray<Gap> Gaps);

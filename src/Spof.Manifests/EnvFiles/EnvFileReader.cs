@@ -17,7 +17,7 @@ internal static class EnvFileReader
     {
         var parser = new EnvFileParser(path, text, findOuterVariable, isRaw);
         parser.Parse();
-        return new EnvFile(path, [.. parser.Variables], [.. parser.Gaps]);
+        return new EnvFile([.. parser.Variables], [.. parser.Gaps]);
     }
 
     private sealed class EnvFileParser(string path, string text, Func<string, EnvVariable?>? findOuterVariable, bool isRaw)

@@ -1,10 +1,9 @@
 namespace Spof.Manifests.Yaml;
 
 /// <summary>Represents the result of parsing a YAML file.</summary>
-/// <param name="Path">The path, relative to the scanned root.</param>
 /// <param name="Documents">The root nodes of the documents, in order. Empty documents are omitted.</param>
 /// <param name="Errors">The parse errors. The documents before and after an invalid document are kept.</param>
-public sealed record YamlFile(string Path, IReadOnlyList<YamlNode> Documents, IReadOnlyList<YamlError> Errors)
+public sealed record YamlFile(IReadOnlyList<YamlNode> Documents, IReadOnlyList<YamlError> Errors)
 {
     /// <summary>The first error that prevented a document from being read; null if all documents were read.</summary>
     public YamlError? FirstFatalError => Errors.FirstOrDefault(e => e.IsFatal);

@@ -75,7 +75,7 @@ public static partial class YamlReader
             }
         }
 
-        return new YamlFile(path, documents, errors);
+        return new YamlFile(documents, errors);
     }
 
     /// <summary>

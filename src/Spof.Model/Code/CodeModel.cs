@@ -30,8 +30,6 @@ public sealed record CodeModel
     /// The catalog files in referenced NuGet packages that describe Kubernetes operators or Terraform modules.
     /// </summary>
     public ImmutableArray<ExternalCatalogFile> PackageCatalogs { get; init; } = [];
-
-    public static CodeModel Empty { get; } = new();
 }
 
 /// <summary>Specifies the kind of output that a project builds.</summary>

@@ -235,7 +235,7 @@ public sealed class ProofRuleTests
     [InlineData("[null]")]
     [InlineData("[{ \"project\": \"code:Shop\" }]")]
     public void An_invalid_observation_file_is_reported(string text) =>
-        Assert.True(Assert.Single(ObservationApplier.Apply(CodeModel.Empty, _ => text).Remarks).IsError);
+        Assert.True(Assert.Single(ObservationApplier.Apply(new CodeModel(), _ => text).Remarks).IsError);
 
     [Theory]
     [InlineData("""<input name="token" type="hidden" value="a&#x2B;b&amp;c" />""")]
