@@ -64,7 +64,6 @@ public sealed partial class PipelineTests : IAsyncLifetime
         params (string, string)[] variables
     )
     {
-        ExternalPrograms.Require("jq", "curl");
         var action = Read("action.yml");
         var step = action["runs"]!["steps"]!.Items.Single(s =>
             s["run"]?.Text?.Contains(script, StringComparison.Ordinal) == true
@@ -153,6 +152,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
     [Fact]
     public async Task The_action_fetches_the_base_of_a_shallow_clone_and_reports_new_findings()
     {
+        ExternalPrograms.Require("jq");
         await ExternalPrograms.RunGitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
         var head = await ExternalPrograms.RunGitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
 
@@ -236,6 +236,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
     [Fact]
     public async Task At_most_one_comment_is_posted_and_none_if_there_is_nothing_to_report()
     {
+        ExternalPrograms.Require("jq", "curl");
         const string Mark = "<!-- spof:system -->\n";
         using var forge = new FakeGitHubServer();
         forge.Comments.AddRange(Enumerable.Repeat(Mark + "Looks good.", FakeGitHubServer.OfPeople));
