@@ -37,6 +37,8 @@ public sealed class CloudFormationTests
     [InlineData("!Cidr [10.0.0.0/16, 2, 8]", "['10.0.0.0/24','10.0.1.0/24']")]
     [InlineData("{ 'Fn::Length': !Ref Names }", "2")]
     [InlineData("!Ref Stored", "'?'")]
+    [InlineData("!Select [0, !ImportValue subnets]", "'?'")]
+    [InlineData("{ 'Fn::GetAtt': [X, Arn] }", "'?'")]
     [InlineData("!ImportValue elsewhere", "'?'")]
     public void Intrinsic_functions_are_evaluated(string written, string value) =>
         Assert.Equal(

@@ -99,6 +99,8 @@ public sealed class CloudReadingTests
         "jobs:\n  a:\n    environment: production\n    env:\n      TF_VAR_n: 4\n    steps:\n    - run: terraform apply\n  staging:\n    steps:\n    - run: terraform apply -var n=2"
     )]
     [InlineData("main.tf", "3", "prod.tfvars", "n = 3", "deploy.sh", "export TF_VAR_n=4")]
+    [InlineData("main.tf", "4", "azure-pipelines.yml", "steps: [{ task: Deploy@1, env: { TF_VAR_n: 4 } }]")]
+    [InlineData("main.tf", "1", "azure-pipelines.yml", "steps: [{ task: Notify@1, env: { TF_VAR_n: 4 } }]")]
     [InlineData("main.tf", "3", "prod.tfvars", "n = 3", "plan.json", """{ "format_version": "1.2", "planned_values": {} }""")]
     [InlineData(
         "main.tf",

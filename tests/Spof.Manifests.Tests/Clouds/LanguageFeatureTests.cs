@@ -22,7 +22,7 @@ public sealed class LanguageFeatureTests
                 "all": { "type": "array", "copy": { "count": 2, "input": "[copyIndex()]" } } } }
             """;
 
-        Assert.Equal(expected, EvaluateArmInput("main.json", template));
+        Assert.Equal(expected, EvaluateArmInput(("main.json", template)));
     }
 
     [Theory]
@@ -39,7 +39,7 @@ public sealed class LanguageFeatureTests
             }
             """;
 
-        Assert.Equal(expected, EvaluateArmInput("main.bicep", template));
+        Assert.Equal(expected, EvaluateArmInput(("main.bicep", template)));
     }
 
     [Theory]
@@ -67,10 +67,117 @@ public sealed class LanguageFeatureTests
         Assert.Equal(expected, deployment.FormatValue(deployment.Resources.Single().GetInput()).Replace('"', '\''));
     }
 
-    private static string EvaluateArmInput(string path, string template)
+    [Theory]
+    [InlineData("avm/res/cache/redis", "'cache'")]
+    [InlineData("avm/res/insights/component", "'?'")]
+    public void The_output_of_a_public_Bicep_module_is_known_only_if_its_model_has_a_resource(string module, string expected)
     {
-        using var tree = new TempTree((path, template));
+        var template = $$"""
+            targetScope = 'subscription'
+            metadata owner = 'shop'
+            resource group 'Microsoft.Resources/resourceGroups@2024-03-01' existing = { name: 'shop' }
+            module cache 'br/public:{{module}}:0.1.0' = {
+              name: 'deployment'
+              scope: group
+              params: { name: 'cache' }
+            }
+            resource site 'Microsoft.Web/sites@2023-12-01' = {
+              name: 'site'
+              properties: { input: cache.outputs.name }
+            }
+            """;
+
+        Assert.Equal(expected, EvaluateArmInput(("main.bicep", template)));
+    }
+
+    [Fact]
+    public void The_output_of_a_public_Terraform_module_without_modeled_resources_is_unknown()
+    {
+        const string Module = """
+            module "group" { source = "terraform-aws-modules/security-group/aws" }
+            resource "terraform_data" "value" {
+              provider = "terraform"
+              input    = module.group.security_group_id
+            }
+            """;
+        using var tree = new TempTree(("main.tf", Module));
+
+        var deployment = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Terraform);
+
+        Assert.Equal("\"?\"", deployment.FormatValue(deployment.Resources.Single().GetInput()));
+    }
+
+    [Fact]
+    public void A_variable_file_outside_all_roots_belongs_to_the_nearest_one()
+    {
+        const string Root = """
+            variable "n" { default = 1 }
+            resource "aws_ecs_service" "NAME" { desired_count = var.n }
+            """;
+        using var tree = new TempTree(
+            ("shop/stack/main.tf", Root.Replace("NAME", "shop")),
+            ("shop/values/prod.tfvars", "n = 3"),
+            ("blog/stack/main.tf", Root.Replace("NAME", "blog"))
+        );
+
+        var workloads = tree.Read().Targets.SelectMany(target => target.Workloads);
+
+        Assert.Equal(["blog 1", "shop 3"], workloads.Select(workload => $"{workload.Name} {workload.Instances}").Order());
+    }
+
+    [Theory]
+    [InlineData("web", 1)]
+    [InlineData("jobs", 0)]
+    public void A_container_app_has_only_the_Dapr_components_in_its_scope(string scope, int components)
+    {
+        var template = $$"""
+            resource apps 'Microsoft.App/managedEnvironments@2024-03-01' = { name: 'apps' }
+            resource state 'Microsoft.App/managedEnvironments/daprComponents@2024-03-01' = {
+              parent: apps
+              name: 'state'
+              properties: { componentType: 'state.redis', scopes: ['{{scope}}'] }
+            }
+            resource web 'Microsoft.App/containerApps@2024-03-01' = {
+              name: 'web'
+              properties: {
+                environmentId: apps.id
+                configuration: { dapr: { enabled: true, appId: 'web' } }
+                template: { containers: [{ name: 'main', image: 'web' }] }
+              }
+            }
+            """;
+        using var tree = new TempTree(("main.bicep", template));
+
+        var web = tree.Read().Targets.Single().Workloads.Single(workload => workload.Name == "web");
+
+        Assert.Equal(components, web.Dapr!.Components.Length);
+    }
+
+    [Theory]
+    [InlineData("", "'?'")]
+    [InlineData("=small", "'small'")]
+    public void An_azd_parameter_without_a_variable_uses_its_fallback(string fallback, string expected)
+    {
+        const string Template = """
+            param size string
+            resource site 'Microsoft.Web/sites@2023-12-01' = {
+              name: 'site'
+              properties: { input: size }
+            }
+            """;
+        var parameters = $$$"""
+            { "$schema": "https://schema.example/deploymentParameters.json#",
+              "parameters": { "size": { "value": "${SIZE{{{fallback}}}}" } } }
+            """;
+
+        Assert.Equal(expected, EvaluateArmInput(("main.bicep", Template), ("main.parameters.json", parameters)));
+    }
+
+    private static string EvaluateArmInput(params (string Path, string Text)[] files)
+    {
+        using var tree = new TempTree(files);
         var deployment = CloudEvaluationHelpers.Evaluate(tree, CloudFormat.Arm);
-        return deployment.FormatValue(deployment.Resources.Single().Properties["properties"]["input"]).Replace('"', '\'');
+        var site = deployment.Resources.Single(resource => resource.Type == "Microsoft.Web/sites");
+        return deployment.FormatValue(site.Properties["properties"]["input"]).Replace('"', '\'');
     }
 }

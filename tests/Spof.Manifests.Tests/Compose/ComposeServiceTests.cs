@@ -252,6 +252,48 @@ public class ComposeServiceTests
     }
 
     [Fact]
+    public void A_colon_inside_an_unknown_variable_does_not_split_a_volume()
+    {
+        var scan = ComposeScan.Read("services: { db: { image: postgres, volumes: ['${DATA:?required}/pg:/data'] } }");
+
+        Assert.Equal("/data", Assert.Single(scan.GetService("db").Volumes).MountPath);
+    }
+
+    [Theory]
+    [InlineData("{ name: redisHost, envRef: CACHE }", "from-variable")]
+    [InlineData("{ name: redisHost, secretKeyRef: { name: 'cache:host' } }", "from-file")]
+    [InlineData("{ name: ConnectionStrings__cache, value: 'inline:6379' }", "inline")]
+    [InlineData("{ name: redisHost, secretKeyRef: { name: missing } }", "")]
+    public void A_Dapr_component_reads_its_address_from_a_variable_or_a_mounted_secret_file(string setting, string host)
+    {
+        const string Compose = """
+            services:
+              api: { image: api }
+              api-dapr:
+                image: daprio/daprd
+                command: [./daprd, --app-id, api, --resources-path, /components]
+                network_mode: service:api
+                environment: { CACHE: 'from-variable:6379' }
+                volumes: [./components:/components]
+            """;
+        var component = $$"""
+            apiVersion: dapr.io/v1alpha1
+            kind: Component
+            metadata: { name: state }
+            spec: { type: state.redis, metadata: [{{setting}}] }
+            """;
+
+        var scan = ComposeScan.Read(
+            ("compose.yaml", Compose),
+            ("components/state.yaml", component),
+            ("components/secrets.json", """{ "cache": { "host": "from-file:6379" } }""")
+        );
+
+        var address = Assert.Single(scan.GetService("api").Dapr!.Components).Address!;
+        Assert.Equal(host, string.Concat(address.Endpoints.Select(endpoint => endpoint.Host)));
+    }
+
+    [Fact]
     public void Volumes_are_classified_by_storage_location()
     {
         var scan = ComposeScan.Read(

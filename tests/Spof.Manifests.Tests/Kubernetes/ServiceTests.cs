@@ -228,4 +228,21 @@ public sealed class ServiceTests
 
         Assert.Equal(exposure, target.Exposures.IsEmpty ? null : $"{target.Exposures[0].Id} {target.Exposures[0].Port}");
     }
+
+    [Theory]
+    [InlineData("acme/orders", 1)]
+    [InlineData("prom/node-exporter", 0)]
+    public void The_host_port_of_a_metrics_exporter_is_no_exposure(string image, int exposures)
+    {
+        var target = KubernetesText.Read(
+            $$"""
+            apiVersion: apps/v1
+            kind: DaemonSet
+            metadata: { name: agent }
+            spec: { template: { spec: { containers: [{ name: main, image: {{image}}, ports: [{ containerPort: 80, hostPort: 80 }] }] } } }
+            """
+        );
+
+        Assert.Equal(exposures, target.Exposures.Length);
+    }
 }

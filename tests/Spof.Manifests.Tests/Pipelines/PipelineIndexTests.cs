@@ -27,6 +27,17 @@ public sealed class PipelineIndexTests
         Assert.Equal(expected, string.Join('|', steps.Skip(1).Select(Describe)));
     }
 
+    [Theory]
+    [InlineData("Bash@3", "script", true)]
+    [InlineData("AzureCLI@2", "inlineScript", true)]
+    [InlineData("Notify@1", "script", false)]
+    public void The_inline_script_of_an_Azure_task_is_read_only_if_the_task_runs_it(string task, string input, bool isRead)
+    {
+        var steps = ReadSteps(("azure-pipelines.yml", $$"""steps: [{ task: {{task}}, inputs: { {{input}}: tool a } }]"""));
+
+        Assert.Equal(isRead, steps.Select(Describe).Contains("tool a"));
+    }
+
     [Fact]
     public void A_reusable_workflow_is_read_for_each_choice_and_matrix_entry()
     {

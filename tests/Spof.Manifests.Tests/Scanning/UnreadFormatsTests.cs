@@ -112,6 +112,11 @@ public sealed class UnreadFormatsTests
         "apiVersion: serving.knative.dev/v1\nkind: Service\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: shop } ] } } }\n"
     )]
     [InlineData(
+        "OpenShift template",
+        "app.yaml",
+        "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: { name: a }\nobjects: []\n"
+    )]
+    [InlineData(
         "CloneSet",
         "app.yaml",
         "apiVersion: apps.kruise.io/v1alpha1\nkind: CloneSet\nmetadata: { name: a }\nspec: { template: { spec: { containers: [ { image: shop } ] } } }\n"

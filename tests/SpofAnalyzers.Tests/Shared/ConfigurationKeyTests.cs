@@ -26,6 +26,7 @@ public sealed class ConfigurationKeyTests
     [InlineData("ASPNETCORE_ENVIRONMENT", false)]
     [InlineData("Database", false)]
     [InlineData("Ghost", false)]
+    [InlineData("AWS:RegionEndpoint", false)]
     public void The_last_word_of_a_key_determines_whether_a_plain_word_is_a_host(string key, bool expected) =>
         Assert.Equal(expected, ConfigurationKey.IsHostKey(key));
 

@@ -56,6 +56,8 @@ public sealed class EndpointParserTests
     [InlineData("a/b")]
     [InlineData("Hello, world!")]
     [InlineData("a=b;c=d")]
+    [InlineData("postgres:16")]
+    [InlineData(":8080")]
     [InlineData("")]
     public void Other_values_have_no_endpoint(string value) => Assert.Empty(EndpointParser.Parse(value).Endpoints);
 
@@ -99,6 +101,7 @@ public sealed class EndpointParserTests
     [InlineData("Data Source=shop.db", "Sqlite", "")]
     [InlineData("Data Source=:memory:", "Sqlite", "")]
     [InlineData("Filename=x.db", "LiteDb", "")]
+    [InlineData("Server=pg;Port=5432;Database=x", "PostgreSql", "pg:5432 db x")]
     [InlineData(
         "Data Source=(DESCRIPTION=(ADDRESS_LIST=(FAILOVER=on)(ADDRESS=(PROTOCOL=TCP)(HOST=o1)(PORT=1521))(ADDRESS=(HOST=o2)(PORT=1522)))(CONNECT_DATA=(SERVICE_NAME=XE)))",
         "Oracle",

@@ -118,6 +118,7 @@ public sealed class RedactionTests
         "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=abc",
         "Endpoint=sb://x.servicebus.windows.net/;SharedAccessKey=***"
     )]
+    [InlineData("Host=a;Password=", "Host=a;Password=")]
     public void Text_is_shown_without_its_secrets(string text, string expected) =>
         Assert.Equal(expected, Redaction.RedactText(text));
 
