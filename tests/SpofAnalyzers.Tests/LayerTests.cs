@@ -25,7 +25,7 @@ public sealed partial class LayerTests
     [Fact]
     public void A_namespace_uses_only_lower_layers()
     {
-        var root = Checkout.GetFolder("src", "SpofAnalyzers");
+        var root = Checkout.GetPath("src", "SpofAnalyzers");
         var wrong = Directory
             .GetDirectories(root)
             .Select(f => Path.GetFileName(f)!)

@@ -8,7 +8,7 @@ namespace Spof.PublicFiles.Manifests;
 /// <summary>Compares AppHosts with reference results. See eng/oracles/app-model.</summary>
 public sealed class PublicHostTests(ITestOutputHelper output)
 {
-    private static readonly string OracleFolder = Path.Join(Repository.Root, "eng", "oracles", "app-model");
+    private static readonly string OracleFolder = Checkout.GetPath("eng", "oracles", "app-model");
 
     [Fact]
     public void Public_AppHosts_match_the_manually_reviewed_facts()

@@ -198,7 +198,7 @@ public sealed class ApplicationAnalyzerTests : IDisposable
     public async Task A_library_suppresses_a_finding_at_its_line(string suppression, bool isReported)
     {
         var attribute = File.ReadAllText(
-            Path.Combine(Checkout.GetFolder("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
+            Path.Combine(Checkout.GetPath("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
         );
         _test.Add("Library", ProjectRole.Library, Payments.Replace("/*marker*/", suppression), ("Attribute.cs", attribute));
         AddHost(UsePayments, PayRoute);

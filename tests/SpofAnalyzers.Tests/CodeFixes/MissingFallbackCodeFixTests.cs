@@ -34,7 +34,7 @@ public sealed class MissingFallbackCodeFixTests
     public async Task The_retry_handler_does_not_count_as_a_fallback()
     {
         var handler = await File.ReadAllTextAsync(
-            Path.Join(Checkout.GetFolder("samples", "ResilientShop", "src", "Orders"), "HttpRetryHandler.cs"),
+            Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), "HttpRetryHandler.cs"),
             TestContext.Current.CancellationToken
         );
 

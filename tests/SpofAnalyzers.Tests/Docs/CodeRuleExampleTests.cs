@@ -36,8 +36,8 @@ public sealed class CodeRuleExampleTests
 
     private static RuleExample ReadExample(string rule, string section) =>
         RuleExample.Read(
-            Path.Combine(Checkout.GetFolder("docs", "rules"), rule + ".md"),
-            Checkout.GetFolder("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
+            Path.Combine(Checkout.GetPath("docs", "rules"), rule + ".md"),
+            Checkout.GetPath("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
             section
         );
 

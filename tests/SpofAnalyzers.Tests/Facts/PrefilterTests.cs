@@ -63,8 +63,8 @@ public sealed class PrefilterTests
     public static TheoryData<string> Samples =>
         [
             .. Directory
-                .EnumerateFiles(Checkout.GetFolder("samples"), "*.csproj", SearchOption.AllDirectories)
-                .Select(p => Path.GetRelativePath(Checkout.GetFolder("samples"), Path.GetDirectoryName(p)!))
+                .EnumerateFiles(Checkout.GetPath("samples"), "*.csproj", SearchOption.AllDirectories)
+                .Select(p => Path.GetRelativePath(Checkout.GetPath("samples"), Path.GetDirectoryName(p)!))
                 .Order(StringComparer.Ordinal),
         ];
 
@@ -74,7 +74,7 @@ public sealed class PrefilterTests
         Compare(
             [
                 .. Directory
-                    .EnumerateFiles(Path.Combine(Checkout.GetFolder("samples"), project), "*.cs", SearchOption.AllDirectories)
+                    .EnumerateFiles(Path.Combine(Checkout.GetPath("samples"), project), "*.cs", SearchOption.AllDirectories)
                     .Where(f =>
                         !f.Contains(Path.DirectorySeparatorChar + "obj" + Path.DirectorySeparatorChar, StringComparison.Ordinal)
                     )

@@ -57,9 +57,7 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
     public async Task AssertSampleHasHelperAsync(string file)
     {
         var written = await Solution.Projects.Single().Documents.Single(document => document.Name == file).GetTextAsync();
-        var sample = await File.ReadAllTextAsync(
-            Path.Join(Checkout.GetFolder("samples", "ResilientShop", "src", "Orders"), file)
-        );
+        var sample = await File.ReadAllTextAsync(Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), file));
         Assert.Equal(Normalize($"{written}"), Normalize(sample));
 
         static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|FromSeconds\(\d+\)|\s", "");

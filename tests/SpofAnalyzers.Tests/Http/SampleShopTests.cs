@@ -71,7 +71,7 @@ public sealed class SampleShopTests
     private static string[] ReadSources(string shop, string project) =>
         [
             .. Directory
-                .GetFiles(Checkout.GetFolder("samples", shop, "src", project), "*.cs")
+                .GetFiles(Checkout.GetPath("samples", shop, "src", project), "*.cs")
                 .Order(StringComparer.Ordinal)
                 .Select(File.ReadAllText),
         ];

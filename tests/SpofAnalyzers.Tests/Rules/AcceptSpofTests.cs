@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Tests.Rules;
 public sealed class AcceptSpofTests
 {
     private static readonly string Attribute = File.ReadAllText(
-        Path.Combine(Checkout.GetFolder("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
+        Path.Combine(Checkout.GetPath("src", "SpofAnalyzers.Annotations"), "AcceptSpofAttribute.cs")
     );
 
     private static Task VerifyAsync(string program, string? attribute = null) =>

@@ -146,7 +146,7 @@ public sealed partial class FactContextsTests
     {
         var read = typeof(OptionKeys).GetFields().Select(f => (string)f.GetRawConstantValue()!).Order(StringComparer.Ordinal);
         var named = Directory
-            .GetFiles(Checkout.GetFolder("docs", "rules"), "*.md")
+            .GetFiles(Checkout.GetPath("docs", "rules"), "*.md")
             .SelectMany(p => GetOptionKeyRegex().Matches(File.ReadAllText(p)))
             .Select(m => m.Groups["key"].Value)
             .Distinct()

@@ -14,7 +14,7 @@ public sealed class FlowLimitsTests
     [Fact]
     public void No_code_outside_of_the_engines_limits_traversal_depth()
     {
-        var root = Checkout.GetFolder("src", "SpofAnalyzers");
+        var root = Checkout.GetPath("src", "SpofAnalyzers");
         var limits =
             from folder in Directory.GetDirectories(root)
             where !ExemptFolders.Contains(Path.GetFileName(folder))

@@ -1,4 +1,6 @@
-using Spof.Shared;
+extern alias analyzers;
+
+using analyzers::Spof.Shared;
 
 namespace SpofAnalyzers.Tests.Shared;
 
