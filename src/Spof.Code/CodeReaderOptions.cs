@@ -69,12 +69,6 @@ public sealed record CodeReaderOptions
     /// name is that of a development environment.
     /// </summary>
     public string? Environment { get; init; }
-
-    /// <summary>The DNS suffixes of hosts that belong to the owner of the code and are therefore not third parties.</summary>
-    public ImmutableArray<string> InternalDomains { get; init; } = [];
-
-    /// <summary>The names of methods that add resilience to a client, in addition to the built-in ones.</summary>
-    public ImmutableArray<string> ResilienceMethods { get; init; } = [];
 }
 
 /// <summary>Reports the progress of a <see cref="CodeReader"/>.</summary>

@@ -94,8 +94,6 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         IEnumerable<string>[] settings =
         [
             [project.File.LogicalName, $"{project.File.Kind} {project.IsServerCode} {scanOptions.Environment}"],
-            scanOptions.InternalDomains,
-            scanOptions.ResilienceMethods,
             project.File.NoWarn,
             project.Sources.HandwrittenTrees.Select(tree => tree.FilePath),
             project.References.ReferencedPackageIds,
@@ -180,8 +178,6 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
     {
         var options = FactOptions.Default with
         {
-            Hosts = new HostClassifierOptions(scanOptions.InternalDomains, [], []),
-            ResilienceMethods = scanOptions.ResilienceMethods,
             ApplicationKind = FactMapper.GetApplicationKind(project.File.Kind, project.IsServerCode),
         };
         foreach (var source in libraries.Append(project))

@@ -304,20 +304,6 @@ public sealed class CacheTests
         Assert.Equal(isHit, GetHost(await ReadAsync(repository)) == "marked.example");
     }
 
-    [Fact]
-    public async Task Other_internal_domains_invalidate_the_cache()
-    {
-        using var repository = CreateShop();
-        var options = new CodeReaderOptions { RootPath = repository.Root, CacheFolder = GetCacheFolder(repository) };
-        var token = TestContext.Current.CancellationToken;
-        await new CodeReader().ReadAsync(options, progress: null, token);
-        MarkCachedResult(repository);
-
-        var model = await new CodeReader().ReadAsync(options with { InternalDomains = ["stripe.com"] }, progress: null, token);
-
-        Assert.Equal("api.stripe.com", GetHost(model));
-    }
-
     [Theory]
     [InlineData(nameof(ProjectFactSummary))]
     [InlineData(nameof(ProjectDependencies))]
