@@ -89,12 +89,5 @@ public sealed record EntryPointOutcome(string EntryPointId, OperationMode Mode, 
 /// <param name="Round">0 for an initial failure; otherwise, one more than the round of the last failure that caused it.</param>
 /// <param name="ComponentId">The ID of the affected component.</param>
 /// <param name="State">The resulting state: down, possibly down or degraded.</param>
-/// <param name="Modes">The affected modes: read, write or both.</param>
 /// <param name="CauseComponentId">The ID of the component whose failure caused this one, or null in round 0.</param>
-public sealed record FailurePropagationStep(
-    int Round,
-    string ComponentId,
-    EntryPointState State,
-    ImmutableArray<OperationMode> Modes,
-    string? CauseComponentId
-);
+public sealed record FailurePropagationStep(int Round, string ComponentId, EntryPointState State, string? CauseComponentId);

@@ -183,20 +183,18 @@ public static class FailureSimulator
         for (var c = 0; c < index.Components.Length; c++)
         {
             var failures = Modes
-                .Serving.Select(mode => (Mode: mode, Outcome: scenarios[mode].GetComponentState(c)))
-                .Where(failure => failure.Outcome.State != EntryPointState.Up)
+                .Serving.Select(mode => scenarios[mode].GetComponentState(c))
+                .Where(failure => failure.State != EntryPointState.Up)
                 .ToArray();
             if (failures.Length == 0)
             {
                 continue;
             }
 
-            var worstState = failures.Max(failure => failure.Outcome.State);
-            var worstFailures = failures.Where(failure => failure.Outcome.State == worstState).ToArray();
-            var earliest = worstFailures.MinBy(failure => failure.Outcome.Round).Outcome;
-            ImmutableArray<OperationMode> modes = [.. worstFailures.Select(failure => failure.Mode)];
+            var worstState = failures.Max(failure => failure.State);
+            var earliest = failures.Where(failure => failure.State == worstState).MinBy(failure => failure.Round);
             var causeId = earliest.Cause < 0 ? null : index.Components[earliest.Cause].Id;
-            steps.Add(new FailurePropagationStep(earliest.Round, index.Components[c].Id, worstState, modes, causeId));
+            steps.Add(new FailurePropagationStep(earliest.Round, index.Components[c].Id, worstState, causeId));
         }
 
         return [.. steps.OrderBy(s => s.Round).ThenByDescending(s => s.State).ThenBy(s => s.ComponentId, StringComparer.Ordinal)];

@@ -39,10 +39,7 @@ internal static class ComposeHostNameReader
                     Scope = context.ProjectName,
                     OtherNames = [.. aliasesByServiceId[service.Id].Order(StringComparer.Ordinal)],
                     WorkloadIds = [.. servicesByHostName[service.Name].Select(s => s.Id)],
-                    Ports =
-                    [
-                        .. ComposePortReader.ReadContainerPorts(service.Node, context).Select(p => new PortMapping(null, p, p)),
-                    ],
+                    Ports = [.. ComposePortReader.ReadContainerPorts(service.Node, context).Select(p => new PortMapping(p, p))],
                     At = ComposeContext.CreateEvidence(service.At, $"{service.Name}:"),
                 }
             );

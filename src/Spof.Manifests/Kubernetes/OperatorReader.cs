@@ -289,7 +289,7 @@ internal sealed class OperatorReader(KubernetesObjectSet objects)
             OtherNames = ServiceDnsNames.GetQualifiedNames(name, resource.Namespace),
             WorkloadIds = [resource.Id + component.IdSuffix],
             ServedAccess = serves,
-            Ports = component.Port is { } port ? [new PortMapping(null, port, port)] : [],
+            Ports = component.Port is { } port ? [new PortMapping(port, port)] : [],
             At = resource.ToEvidence(),
         };
     }

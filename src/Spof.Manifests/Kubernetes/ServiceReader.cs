@@ -275,7 +275,7 @@ internal sealed class ServiceReader(KubernetesObjectSet objects, PodIndex pods)
 
             var target = port["targetPort"];
             var containerPort = target?.Text is null ? number : target.IntegerValue ?? ResolveNamedPort(target.Text, backends);
-            ports.Add(new PortMapping(port["name"]?.Text, number, containerPort));
+            ports.Add(new PortMapping(number, containerPort));
         }
 
         return ports.ToImmutable();

@@ -37,10 +37,9 @@ public sealed record HostNameDeclaration
 }
 
 /// <summary>Maps a port that callers use to a container port.</summary>
-/// <param name="Name">The name of the port; null if none is specified.</param>
 /// <param name="Port">The port that callers use.</param>
 /// <param name="TargetPort">The container port; null if it is not specified as a number.</param>
-public sealed record PortMapping(string? Name, int Port, int? TargetPort);
+public sealed record PortMapping(int Port, int? TargetPort);
 
 /// <summary>A route from a proxy, ingress or gateway to its backends.</summary>
 public sealed record RouteDeclaration

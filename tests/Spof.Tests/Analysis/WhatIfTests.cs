@@ -239,7 +239,6 @@ public sealed class WhatIfTests
             "queue"
         );
         Assert.Equal([EntryPointState.Up, EntryPointState.Down, EntryPointState.Down], result.Outcomes.Select(o => o.State));
-        Assert.Equal([OperationMode.Write], result.Steps.Single(s => s.ComponentId == "web").Modes);
         Assert.Equal(["entry:web"], result.DownEntryPointIds);
     }
 

@@ -26,7 +26,7 @@ public sealed class ServiceTests
         Assert.Equal(("k8s:shop/Service/orders", "orders", "shop"), (name.Id, name.Name, name.Scope));
         Assert.Equal(["orders.shop", "orders.shop.svc", "orders.shop.svc.cluster.local"], name.OtherNames);
         Assert.Equal(["k8s:shop/Deployment/orders"], name.WorkloadIds);
-        Assert.Equal([new PortMapping(null, 80, 8080)], name.Ports);
+        Assert.Equal([new PortMapping(80, 8080)], name.Ports);
         Assert.Empty(target.Exposures);
         Assert.Empty(target.Unknowns);
     }
@@ -73,10 +73,7 @@ public sealed class ServiceTests
             )
         );
 
-        Assert.Equal(
-            [new PortMapping("web", 80, 8080), new PortMapping(null, 81, null), new PortMapping(null, 82, 82)],
-            target.Names[0].Ports
-        );
+        Assert.Equal([new PortMapping(80, 8080), new PortMapping(81, null), new PortMapping(82, 82)], target.Names[0].Ports);
     }
 
     [Theory]
