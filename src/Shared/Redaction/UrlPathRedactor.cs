@@ -239,9 +239,9 @@ internal static class UrlPathRedactor
     /// Returns the index of the question mark that starts the query, or -1. In a regex path such as <c>^/api/?$</c> or
     /// <c>(?&lt;id&gt;…)</c>, a question mark starts a query only if a name and an equals sign follow it.
     /// </summary>
-    public static int FindQueryStart(string text, int start = 0)
+    public static int FindQueryStart(string text)
     {
-        for (var mark = text.IndexOf('?', start); mark >= 0; mark = text.IndexOf('?', mark + 1))
+        for (var mark = text.IndexOf('?'); mark >= 0; mark = text.IndexOf('?', mark + 1))
         {
             if (IsQueryStart(text, mark) || (mark + 1 < text.Length && text.IndexOfAny(['(', '[', '^', '$', '*', '\\', '|']) < 0))
             {

@@ -86,8 +86,8 @@ internal sealed partial class DaprIntrinsics(string idPrefix) : IIntrinsic
     }
 
     /// <summary>Adds a call to a Dapr component or app to the scope.</summary>
-    public void AddCall(string technology, Value? name, SyntaxNode syntax, CallScope scope, string? route = null) =>
-        AddCallForEachPossibleName(technology, name, syntax, scope, route, ["Dapr.DaprException"]);
+    public void AddCall(string technology, Value? name, SyntaxNode syntax, CallScope scope) =>
+        AddCallForEachPossibleName(technology, name, syntax, scope, route: null, ["Dapr.DaprException"]);
 
     public void AddMessage(bool isSent, Value? topic, SyntaxNode syntax) => _messages.Add((isSent, GetName(topic), syntax));
 

@@ -26,11 +26,7 @@ internal sealed class OutboxIntrinsics(CallGraph graph, LibraryUses uses) : IInt
             uses.Add(_brokers, call, CallDependencyStrength.Soft, CallReason.Outbox);
         }
 
-        if (
-            _registrations.Count == 0
-            || FindOutbox(call) is not { } outbox
-            || LimitStrength(outbox, call, scope) is not { } limited
-        )
+        if (_registrations.Count == 0 || FindOutbox(call) is not { } outbox || LimitStrength(outbox, scope) is not { } limited)
         {
             return null;
         }
@@ -62,7 +58,7 @@ internal sealed class OutboxIntrinsics(CallGraph graph, LibraryUses uses) : IInt
     }
 
     /// <summary>Returns the scope for the call to the broker, or null if the call bypasses the outbox.</summary>
-    private CallScope? LimitStrength(OutboxModel outbox, EvaluatedCall call, CallScope scope)
+    private CallScope? LimitStrength(OutboxModel outbox, CallScope scope)
     {
         var enlistments = outbox.ScopeMethods.SelectMany(graph.Program.GetInvocations).ToList();
         var body = scope.Node.Context?.Body.Syntax;

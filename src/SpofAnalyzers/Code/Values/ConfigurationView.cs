@@ -107,14 +107,12 @@ internal sealed class ConfigurationView
         }
     }
 
-    /// <summary>Returns the keys in a section, regardless of their values. Files of ignored environments are skipped.</summary>
-    /// <param name="section">The key prefix, including the trailing ':'.</param>
-    public IEnumerable<string> GetKeysInSection(string section) =>
+    /// <summary>Returns all keys, regardless of their values. Files of ignored environments are skipped.</summary>
+    public IEnumerable<string> GetKeys() =>
         _filesByFolder
             .SelectMany(f => f)
             .Where(f => !IsIgnored(f))
             .SelectMany(f => f.Settings.Keys)
-            .Where(k => k.StartsWith(section, StringComparison.OrdinalIgnoreCase))
             .Distinct(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns true if a file of any environment has a key that matches a predicate.</summary>

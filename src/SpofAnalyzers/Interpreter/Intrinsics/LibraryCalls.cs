@@ -292,7 +292,7 @@ internal static class LibraryCalls
 
         InvokeCallbacks(call, UnresolvedCalls.CreateCallbackScope(call, scope));
         return FindReturnedArgument(call)
-            ?? FindConvertedObject(call, scope)
+            ?? FindConvertedObject(call)
             ?? (scope.IsStartup ? CreateResult(call, call.ResultType, scope) : Value.Unknown);
     }
 
@@ -312,7 +312,7 @@ internal static class LibraryCalls
     /// Returns a placeholder for the result of an unbound generic call, such as <c>Map&lt;Order&gt;(dto)</c>, whose last type
     /// argument is declared in source. The call is assumed to return an object of that type.
     /// </summary>
-    private static Instance? FindConvertedObject(EvaluatedCall call, CallScope scope) =>
+    private static Instance? FindConvertedObject(EvaluatedCall call) =>
         call is { IsBound: false, TypeArguments: [.., { IsSource: true } type], Callback: null }
             ? type.GetPlaceholder(isExact: false)
             : null;

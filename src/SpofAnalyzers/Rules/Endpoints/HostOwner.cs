@@ -87,7 +87,7 @@ internal static class HostOwner
             return true;
         }
 
-        var allValues = context.Configuration.GetKeysInSection("").SelectMany(context.Configuration.GetValues);
+        var allValues = context.Configuration.GetKeys().SelectMany(context.Configuration.GetValues);
         var configuredHosts = allValues
             .SelectMany(setting => UriEndpointParser.Parse(setting.Value)?.Endpoints ?? [])
             .Select(endpoint => endpoint.Host)
