@@ -103,7 +103,7 @@ internal sealed partial class WriteFinder : IIntrinsic
                 && edge.MaxStrength != CallDependencyStrength.Start
                 && node.Context is not null
                 && site.Contains(edge.Location)
-                && FindMethodName(site) is { } name
+                && SyntaxNameIndex.GetSimpleName(site) is { } name
                 && DataEffects.Classify(call, name) == effect
             )
             {
@@ -113,15 +113,6 @@ internal sealed partial class WriteFinder : IIntrinsic
 
         return null;
     }
-
-    private static string? FindMethodName(InvocationExpressionSyntax call) =>
-        call.Expression switch
-        {
-            MemberAccessExpressionSyntax access => access.Name.Identifier.ValueText,
-            MemberBindingExpressionSyntax binding => binding.Name.Identifier.ValueText,
-            SimpleNameSyntax name => name.Identifier.ValueText,
-            _ => null,
-        };
 
     /// <summary>Returns the callers of each node that the handlers reach.</summary>
     private static Dictionary<CallNode, List<CallNode>> FindCallers(IEnumerable<CallNode> roots)

@@ -487,14 +487,7 @@ internal static class CodeLineRedactor
         return firstStringIndex < 0 || firstStringIndex >= list.Arguments.IndexOf(argument);
     }
 
-    private static string GetMethodName(InvocationExpressionSyntax call) =>
-        call.Expression switch
-        {
-            MemberAccessExpressionSyntax member => member.Name.Identifier.ValueText,
-            MemberBindingExpressionSyntax member => member.Name.Identifier.ValueText,
-            SimpleNameSyntax name => name.Identifier.ValueText,
-            _ => "",
-        };
+    private static string GetMethodName(InvocationExpressionSyntax call) => SyntaxNameIndex.GetSimpleName(call) ?? "";
 
     private static bool HasNameSuffix(string name) =>
         !IsCredentialRelatedName(name) && NameTokenizer.SplitIntoWords(name) is [.., var last] && NameSuffixWords.Contains(last);

@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Net;
+using Spof.Shared;
 
 namespace Spof.Manifests.Compose;
 
@@ -132,28 +132,23 @@ internal static class ComposePortReader
             || (IPAddress.TryParse(ip, out var address) && IPAddress.IsLoopback(address));
     }
 
-    private static int? ParseFirstPort(string range) => ParsePort(range.Split('-')[0]);
+    private static int? ParseFirstPort(string range) => HostPortParser.ParsePort(range.Split('-')[0]);
 
     private static IEnumerable<int> ExpandPortRange(string range)
     {
         var ends = range.Split('-');
-        if (ParsePort(ends[0]) is not { } first)
+        if (HostPortParser.ParsePort(ends[0]) is not { } first)
         {
             return [];
         }
 
-        if (ends.Length < 2 || ParsePort(ends[1]) is not { } last || last < first)
+        if (ends.Length < 2 || HostPortParser.ParsePort(ends[1]) is not { } last || last < first)
         {
             return [first];
         }
 
         return last - first < MaxExpandedRangeLength ? Enumerable.Range(first, last - first + 1) : [first, last];
     }
-
-    private static int? ParsePort(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and < 65536
-            ? port
-            : null;
 
     /// <summary>Represents the fields of one <c>ports</c> entry.</summary>
     /// <param name="HostIp">The host address, or an empty string for all addresses.</param>

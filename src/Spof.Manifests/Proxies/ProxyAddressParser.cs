@@ -1,4 +1,3 @@
-using System.Globalization;
 using Spof.Shared;
 
 namespace Spof.Manifests.Proxies;
@@ -66,8 +65,5 @@ internal static class ProxyAddressParser
         return (authority[..colon].ToString(), ParsePort(authority[(colon + 1)..]));
     }
 
-    private static int? ParsePort(ReadOnlySpan<char> digits) =>
-        int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var port) && port is > 0 and < 65536
-            ? port
-            : null;
+    private static int? ParsePort(ReadOnlySpan<char> digits) => HostPortParser.ParsePort(digits.ToString());
 }
