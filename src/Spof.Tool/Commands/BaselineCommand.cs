@@ -26,11 +26,7 @@ internal static class BaselineCommand
         createSource.AddTo(create);
         create.SetActionWithTimeout(createSource.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var repositoryLock = await RepositoryFile.LockAsync(
-                createSource.Scan.ResolvePaths(parsed).Root,
-                stderr,
-                cancellationToken
-            );
+            using var repositoryLock = await createSource.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = createSource.CreateScanRequest(parsed);
             var assessment = await createSource.LoadAsync(parsed, stderr, cancellationToken);
             var baseline = createSource.IsStored(parsed)
@@ -62,11 +58,7 @@ internal static class BaselineCommand
         pruneSource.AddTo(prune);
         prune.SetActionWithTimeout(pruneSource.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var repositoryLock = await RepositoryFile.LockAsync(
-                pruneSource.Scan.ResolvePaths(parsed).Root,
-                stderr,
-                cancellationToken
-            );
+            using var repositoryLock = await pruneSource.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = pruneSource.CreateScanRequest(parsed);
             var file = request.BaselineFile;
             var baseline = BaselineLoader.LoadFile(file);

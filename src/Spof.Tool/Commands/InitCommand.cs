@@ -31,11 +31,7 @@ internal static class InitCommand
         options.AddTo(command);
         command.SetActionWithTimeout(options.TimeoutOption, stdout, async (parsed, report, cancellationToken) =>
         {
-            using var repositoryLock = await RepositoryFile.LockAsync(
-                options.ResolvePaths(parsed).Root,
-                stderr,
-                cancellationToken
-            );
+            using var repositoryLock = await options.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = options.CreateRequest(parsed);
             var settings = SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");

@@ -70,7 +70,7 @@ internal static class RiskCommand
         {
             using var repositoryLock = parsed.GetValue(dryRun)
                 ? null
-                : await RepositoryFile.LockAsync(source.Scan.ResolvePaths(parsed).Root, stderr, cancellationToken);
+                : await source.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = source.CreateScanRequest(parsed);
             var isInline = parsed.GetValue(where) == "inline";
             var scope = parsed.GetValue(entryPoints) ?? [];
@@ -241,11 +241,7 @@ internal static class RiskCommand
         source.AddTo(command);
         command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var repositoryLock = await RepositoryFile.LockAsync(
-                source.Scan.ResolvePaths(parsed).Root,
-                stderr,
-                cancellationToken
-            );
+            using var repositoryLock = await source.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = source.CreateScanRequest(parsed);
             var expiryDate = ParseExpiryDate(parsed.GetValue(until)!, request);
             var found = FindingSearch.Find(
@@ -296,11 +292,7 @@ internal static class RiskCommand
         source.AddTo(command);
         command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
-            using var repositoryLock = await RepositoryFile.LockAsync(
-                source.Scan.ResolvePaths(parsed).Root,
-                stderr,
-                cancellationToken
-            );
+            using var repositoryLock = await source.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = source.CreateScanRequest(parsed);
             var assessment = await source.LoadCompleteAsync(parsed, stderr, cancellationToken);
 

@@ -4,6 +4,7 @@ using System.Globalization;
 using Spof.Analysis.Acceptances;
 using Spof.Files;
 using Spof.Tool.Baselines;
+using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
@@ -310,6 +311,10 @@ internal sealed class ScanOptions
             copy => CreateRequest(parsed, copy) with { Compilations = current.Compilations },
             cancellationToken
         );
+
+    /// <inheritdoc cref="RepositoryFile.LockAsync"/>
+    public Task<IDisposable> LockRepositoryAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken) =>
+        RepositoryFile.LockAsync(ResolvePaths(parsed).Root, stderr, cancellationToken);
 
     /// <summary>Creates the scan request from the command line, the configuration file and the accepted risks.</summary>
     /// <param name="parsed">The command line.</param>
