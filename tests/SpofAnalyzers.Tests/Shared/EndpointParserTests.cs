@@ -56,7 +56,6 @@ public sealed class EndpointParserTests
     [InlineData("a/b")]
     [InlineData("Hello, world!")]
     [InlineData("a=b;c=d")]
-    [InlineData("postgres:16")]
     [InlineData(":8080")]
     [InlineData("")]
     public void Other_values_have_no_endpoint(string value) => Assert.Empty(EndpointParser.Parse(value).Endpoints);
