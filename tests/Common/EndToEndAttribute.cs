@@ -6,7 +6,7 @@ namespace Spof.Testing;
 /// Marks tests that start the tool, the SDK, a server or another slow program. All other tests are unit tests, which
 /// <c>dotnet test --filter-not-trait Category=EndToEnd</c> selects.
 /// </summary>
-[AttributeUsage(AttributeTargets.Assembly | AttributeTargets.Class | AttributeTargets.Method)]
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 internal sealed class EndToEndAttribute : Attribute, ITraitAttribute
 {
     public const string Name = "Category";

@@ -8,7 +8,7 @@ namespace Spof.Tests;
 
 /// <summary>
 /// Starts the tests of <c>spof prove</c> first. They wait for outages and timeouts, and would leave the cores idle at the end of
-/// a run. <c>testconfig.json</c> allows more tests than cores at a time for the same reason.
+/// a run. <c>xunit.runner.json</c> allows more tests than cores at a time for the same reason.
 /// </summary>
 internal sealed class WaitingTestsFirstOrderer : ITestCollectionOrderer
 {

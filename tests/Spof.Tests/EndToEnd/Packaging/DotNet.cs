@@ -25,6 +25,7 @@ internal static class DotNet
 
     public static async Task<DotNetResult> RunAsync(ProcessStartInfo start)
     {
+        EndToEndAttribute.AssertApplied();
         using var process = Process.Start(start)!;
         var output = new StringBuilder();
         process.OutputDataReceived += (_, line) => Append(line.Data);

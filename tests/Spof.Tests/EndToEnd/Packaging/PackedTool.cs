@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Spof.EndToEnd.Tests.Packaging;
 
 /// <summary>Packs the portable tool and the tool for this machine once for all tests, as CONTRIBUTING.md describes.</summary>
-public sealed class PackedTool : IAsyncLifetime
+public sealed class PackedTool(PackedPackage analyzers) : IAsyncLifetime
 {
     public const string Id = "SpofAnalyzers.Tool";
 
@@ -41,6 +41,8 @@ public sealed class PackedTool : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        // Both packs use the obj folders of the same projects, so they must not overlap.
+        await analyzers.PackAsync();
         await PackAsync($"-p:ToolPackageRuntimeIdentifiers=\"{Runtime};any\"");
         if (IsNative)
         {
