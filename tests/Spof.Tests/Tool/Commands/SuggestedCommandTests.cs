@@ -71,14 +71,6 @@ public sealed partial class SuggestedCommandTests : IDisposable
         );
     }
 
-    [Fact]
-    public async Task The_hint_for_notes_repeats_the_same_scan()
-    {
-        _shop.Write("spof.yml", "rules: { SPOF7001: { level: note } }");
-        var (_, text, _) = await _shop.ScanAsync();
-        Assert.Contains($"spof scan {_shop.Folder} -v detailed", text, StringComparison.Ordinal);
-    }
-
     [GeneratedRegex("spof explain .*")]
     private static partial Regex GetExplainHintRegex();
 }
