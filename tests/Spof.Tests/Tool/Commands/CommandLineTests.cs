@@ -86,6 +86,23 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task The_help_of_a_subcommand_has_only_its_own_examples()
+    {
+        var (_, output, _) = await ShopFixture.RunAsync(["prove", "init", "--help"]);
+
+        Assert.Matches(@"\nExamples:\s+spof prove init .*\s+Exit codes:", output);
+    }
+
+    [Fact]
+    public async Task The_list_of_subcommands_shows_only_required_arguments()
+    {
+        var (_, output, _) = await ShopFixture.RunAsync(["risk", "--help"]);
+
+        Assert.Contains("\n  accept <finding>  ", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("<path>", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_help_lists_every_command_once_on_one_screen()
     {
         var (code, text, _) = await ShopFixture.RunAsync("--help");
