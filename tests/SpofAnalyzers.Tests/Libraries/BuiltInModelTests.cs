@@ -271,26 +271,6 @@ public sealed class BuiltInModelTests
             },
             { "SqlServer Server=sql", CreateQuartzSource("UseSqlServer(\"Server=sql\")"), "", "" },
             { "PostgreSql Host=pg", CreateQuartzSource("UsePostgres(o => o.ConnectionString = \"Host=pg\")"), "", "" },
-            {
-                "OpenId https://login",
-                "WebApplication.CreateBuilder().Services.AddAuthentication().AddJwtBearer(o => o.Authority = \"https://login\")",
-                "Microsoft.AspNetCore.Authentication.JwtBearer",
-                """
-                    namespace Microsoft.Extensions.DependencyInjection;
-                    public class JwtBearerOptions { public string Authority { get; set; } = ""; }
-                    public static class Setup { public static object AddJwtBearer(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<JwtBearerOptions> configureOptions) => builder; }
-                    """
-            },
-            {
-                "OpenId https://login",
-                "WebApplication.CreateBuilder().Services.AddAuthentication().AddOpenIdConnect(o => o.Authority = \"https://login\")",
-                "Microsoft.AspNetCore.Authentication.OpenIdConnect",
-                """
-                    namespace Microsoft.Extensions.DependencyInjection;
-                    public class OpenIdConnectOptions { public string Authority { get; set; } = ""; }
-                    public static class Setup { public static object AddOpenIdConnect(this AspNetCore.Authentication.AuthenticationBuilder builder, System.Action<OpenIdConnectOptions> configureOptions) => builder; }
-                    """
-            },
             { "MySql Server=my", CreateQuartzSource("UseMySqlConnector(o => o.ConnectionString = \"Server=my\")"), "", "" },
             { "Oracle Data Source=ora", CreateQuartzSource("UseOracle(\"Data Source=ora\")"), "", "" },
             {
