@@ -10,7 +10,10 @@ internal static class ScaleOutRemarks
         "The scanned code was searched for state, keys, sessions, hubs, timers and startup migrations. "
         + "Each instance has its own memory caches and rate limits.";
 
-    /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe if something could not be checked.</summary>
+    private const string UntestedText =
+        "A scan cannot show that two instances work together. Try them in a test environment first.";
+
+    /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe for every C# program.</summary>
     /// <param name="edit">The edit.</param>
     /// <param name="check">The check of the system after the edit.</param>
     /// <param name="components">The components that it gives a second instance.</param>
@@ -38,12 +41,10 @@ internal static class ScaleOutRemarks
         var hasAffinity = earlierSteps.Any(step => !step.ChangesCode);
         var removed = earlierSteps.Select(step => step.RemovedBlocker).OfType<ScaleOutBlocker>().ToList();
         reasons.AddRange(components.SelectMany(component => check.DescribeUnchecked(component, removed, hasAffinity)));
-        var reason = string.Join(' ', reasons.OfType<string>().Distinct());
-        return edit with
-        {
-            UnsafeReason = reason.Length == 0 ? null : reason,
-            Checked = components.Exists(component => !component.Projects.IsEmpty) ? CheckedText : null,
-        };
+        var doubts = string.Join(' ', reasons.OfType<string>().Distinct());
+        var isProgram = components.Exists(component => !component.Projects.IsEmpty);
+        var defaultReason = isProgram ? UntestedText : null;
+        return edit with { UnsafeReason = doubts.Length == 0 ? defaultReason : doubts, Checked = isProgram ? CheckedText : null };
     }
 
     private static bool ChangesCommentedLine(ProposedEdit edit) =>

@@ -7,18 +7,33 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Finds the connection strings that a program already uses, so that an edit needs no new setting.</summary>
 internal static class ExistingConnections
 {
-    /// <summary>Returns code that reads the only Redis connection string of a node's file, or else of the program; null if there is none.</summary>
+    /// <summary>
+    /// Returns code that reads the only Redis connection string of a node's file, or else of the program. Returns null if there
+    /// is none, or if code adds options to it.
+    /// </summary>
     public static string? FormatRedis(SyntaxNode node, FixContext context)
     {
+        if (FindRedisOptions(node, context) is not null)
+        {
+            return null;
+        }
+
         var options = FindCalls(node, context, "AddStackExchangeRedisCache", "AddStackExchangeRedisOutputCache")
             .SelectMany(call => call.FindPropertyAssignments("Configuration"))
             .Select(assignment => assignment.Value);
-        var clients = FindCalls(node, context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
-            .Where(call => call.TargetMethod.ContainingAssembly.Name.Contains("Redis"));
-        var values = options.Concat(clients.SelectMany(GetStrings)).ToList();
+        var values = options.Concat(FindRedisClients(node, context).SelectMany(GetStrings)).ToList();
         return Format(values.Where(value => value.Syntax.SyntaxTree == node.SyntaxTree), node, context)
             ?? Format(values, node, context);
     }
+
+    /// <summary>Returns code that may give a Redis client more than its connection string, such as a password; null if there is none.</summary>
+    public static SyntaxNode? FindRedisOptions(SyntaxNode node, FixContext context) =>
+        context.FindMention("ConfigurationOptions", "ConnectionMultiplexerFactory")
+        ?? FindRedisClients(node, context)
+            .SelectMany(call => call.Arguments)
+            .Where(argument => argument is { IsImplicit: false, Value.Type.TypeKind: TypeKind.Delegate })
+            .FirstOrDefault(callback => !OnlyKeepsReconnecting(callback))
+            ?.Syntax;
 
     /// <summary>Returns code that reads the only PostgreSQL connection string at a node; null if there is none.</summary>
     public static string? FormatPostgres(SyntaxNode node, FixContext context) =>
@@ -53,6 +68,18 @@ internal static class ExistingConnections
             is { Source: AddressSource.ConfigurationKey } address
             ? address.Key
             : null;
+
+    private static IEnumerable<IInvocationOperation> FindRedisClients(SyntaxNode node, FixContext context) =>
+        FindCalls(node, context, "Connect", "ConnectAsync", "AddStackExchangeRedis")
+            .Where(call => call.TargetMethod.ContainingAssembly.Name.Contains("Redis"));
+
+    /// <summary>Returns true for a lambda that uses its options only for <c>AbortOnConnectFail</c>, as the fix of SPOF2008 does.</summary>
+    private static bool OnlyKeepsReconnecting(IArgumentOperation callback) =>
+        callback.Value is IDelegateCreationOperation { Target: IAnonymousFunctionOperation lambda }
+        && lambda
+            .Descendants()
+            .OfType<IParameterReferenceOperation>()
+            .All(options => options.Parent is IPropertyReferenceOperation { Property.Name: "AbortOnConnectFail" });
 
     /// <summary>Omits calls that may not run when a node does, because the deployment may lack their setting.</summary>
     private static IEnumerable<IInvocationOperation> FindCalls(SyntaxNode node, FixContext context, params string[] names) =>

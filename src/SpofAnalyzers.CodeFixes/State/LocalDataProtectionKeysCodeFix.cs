@@ -82,6 +82,14 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
             };
         }
 
+        if (ExistingConnections.FindRedisOptions(site.Statement, context) is { } redisOptions)
+        {
+            return CodeEdit.Refuse(
+                $"The Redis client gets options in code ({FixContext.FormatLocation(redisOptions)}), which a second connection would lack. "
+                    + "Call PersistKeysToStackExchangeRedis with that client, and SetApplicationName."
+            );
+        }
+
         if (ExistingConnections.FormatRedis(site.Statement, context) is not { } connection)
         {
             return SharedDatabase.DescribeChoice(context) is { } choice

@@ -81,6 +81,11 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             return "The lock was not tested with SQL Server. Start two instances on a test database first.";
         }
 
+        if (target.Drivers.Exists(used => used.Server == Server.MySql))
+        {
+            return "Check that the server allows GET_LOCK. Percona XtraDB Cluster denies it by default, so the program would not start.";
+        }
+
         if (new FailoverEditor(driver, context).FindOpeningInterceptor() is { } interceptor)
         {
             return $"'{interceptor.Name}' may prepare each connection, but does not run for that of the lock.";

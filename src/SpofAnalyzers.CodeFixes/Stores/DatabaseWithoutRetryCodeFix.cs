@@ -60,11 +60,12 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
             ? $"errorNumbersToAdd: new[] {{ {number} }}"
             : "";
         return new(
-            "Retry with EnableRetryOnFailure (repeats a save whose commit was not answered)",
+            "Retry queries with EnableRetryOnFailure",
             [TextEdits.Append(connection, $", {options} => {options}.EnableRetryOnFailure({arguments})")]
         )
         {
             UnsafeReason = null,
+            Caution = "The program only reads. If it saves later, EF Core may repeat a save whose commit was not answered.",
         };
     }
 }

@@ -5,8 +5,8 @@ namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>Decides whether <c>EnableRetryOnFailure</c> is safe for a program.</summary>
 /// <remarks>
-/// That option rejects transactions, buffers results, repeats raw SQL and bulk updates, and changes exception types. So all code
-/// that can reach the context must be in one project, and must use only members that are known to be unaffected.
+/// That option repeats a write whose commit was not answered, rejects transactions, buffers results, and changes exception types.
+/// So all code that can reach the context must be in one project, and must only run buffered queries.
 /// </remarks>
 internal static class RetrySafety
 {
@@ -18,11 +18,7 @@ internal static class RetrySafety
         "UseNpgsql",
         "UseSqlServer",
         "Set",
-        "Add",
-        "Remove",
-        "Update",
         "Find",
-        "SaveChanges",
         "AsNoTracking",
         "Include",
         "ThenInclude",
@@ -41,12 +37,12 @@ internal static class RetrySafety
     {
         var program = context.Model.Compilation;
         string[] dataNamespaces = [EntityFramework, "System.Data", "System.Transactions", driver.Namespace];
-        var thirdParties = program.SourceModule.ReferencedAssemblySymbols.Where(assembly =>
-            !IsInAny(assembly.Name, ["System", "Microsoft", "netstandard", "mscorlib", driver.Namespace])
+        var otherLibraries = program.SourceModule.ReferencedAssemblySymbols.Where(assembly =>
+            !IsInAny(assembly.Name, [EntityFramework, "System", "netstandard", "mscorlib", driver.Namespace])
         );
         if (
             context.Application.Sources is not { HasAllCallers: true, AnalyzedCompilations.Count: 1 }
-            || thirdParties.Any(MayUseData)
+            || otherLibraries.Any(MayUseData)
         )
         {
             return false;
@@ -57,7 +53,10 @@ internal static class RetrySafety
         bool MayUseData(IAssemblySymbol assembly) =>
             assembly
                 .Modules.SelectMany(module => module.ReferencedAssemblies)
-                .Any(reference => IsInAny(reference.Name, [EntityFramework, "System.Transactions"]));
+                .Any(reference =>
+                    IsInAny(reference.Name, [EntityFramework])
+                    || (IsInAny(reference.Name, ["System.Transactions"]) && !IsInAny(assembly.Name, ["Microsoft"]))
+                );
 
         bool IsSafe(SyntaxNode node)
         {

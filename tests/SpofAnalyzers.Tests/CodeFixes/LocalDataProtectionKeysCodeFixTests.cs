@@ -72,6 +72,29 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     public Task No_fix_is_offered_without_a_certain_store_or_if_old_keys_would_be_lost(string setup) =>
         Create(setup).AssertNoFixAsync();
 
+    [Theory]
+    [InlineData("o => o.Password = args[0]")]
+    [InlineData("o => { o.AbortOnConnectFail = false; o.Ssl = true; }")]
+    [InlineData("Console.WriteLine")]
+    public Task No_fix_is_offered_if_code_adds_options_to_the_connection_string(string options) =>
+        Create(Connect(options)).AssertNoFixAsync();
+
+    [Fact]
+    public Task No_fix_is_offered_if_the_options_of_the_cache_replace_its_connection_string() =>
+        Create(Redis + "services.AddStackExchangeRedisCache(o => o.ConfigurationOptions = new() { Password = args[0] });")
+            .AssertNoFixAsync();
+
+    [Fact]
+    public async Task A_client_that_only_keeps_reconnecting_needs_nothing_but_its_connection_string()
+    {
+        var code = await Create(Connect("o => o.AbortOnConnectFail = false")).FixAllAsync();
+
+        Assert.Contains("PersistKeysToStackExchangeRedis", code, StringComparison.Ordinal);
+    }
+
+    private static string Connect(string options) =>
+        $"""services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Carts"]!, {options}));""";
+
     private static FixSolution Create(string setup) =>
         new FixSolution(new LocalDataProtectionKeysCodeFix()).AddHost(
             "services.AddRazorPages();\n" + setup,

@@ -81,6 +81,63 @@ public sealed class CloudFixTests
         await folder.RunProgramAsync("tofu", "fmt", "-check", "-recursive");
     }
 
+    [Theory]
+    [InlineData("sqlserver-se", "", false)]
+    [InlineData("sqlserver-se", "backup_retention_period = 0", false)]
+    [InlineData("sqlserver-se", "backup_retention_period = 7", true)]
+    [InlineData("postgres", "", true)]
+    public async Task SQL_Server_gets_a_standby_only_with_backups(string engine, string backups, bool isFixed)
+    {
+        using var folder = new FixFolder(("main.tf", Database.Replace("\"postgres\"", $"\"{engine}\"\n  {backups}")));
+
+        var fix = Assert.Single(await folder.WriteAsync("SPOF6002"))!;
+
+        Assert.Equal(isFixed ? ["main.tf"] : [], folder.ChangedPaths);
+        Assert.Equal(!isFixed, $"{fix["reason"]}".Contains("requires automated backups", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("BackupRetentionPeriod: 0", false)]
+    public async Task CloudFormation_keeps_backups_of_SQL_Server_by_default(string backups, bool isFixed)
+    {
+        var template = $"""
+            Resources:
+              Orders:
+                Type: AWS::RDS::DBInstance
+                Properties:
+                  Engine: sqlserver-se
+                  {backups}
+
+            """;
+        using var folder = new FixFolder(("template.yaml", template));
+
+        await folder.WriteAsync("SPOF6002");
+
+        Assert.Equal(isFixed, folder.Read("template.yaml").Contains("MultiAZ: true", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("", "num_cache_clusters +?= 2", "replicas_per_node_group")]
+    [InlineData("num_node_groups = 3", "replicas_per_node_group +?= 1", "num_cache_clusters")]
+    [InlineData("number_cache_clusters = 1", "number_cache_clusters +?= 2", "num_cache_clusters")]
+    public async Task A_cache_gets_its_replica_from_the_argument_that_fits_its_others(string size, string added, string conflict)
+    {
+        var group = $$"""
+            resource "aws_elasticache_replication_group" "carts" {
+              replication_group_id = "carts"
+              {{size}}
+            }
+
+            """;
+        using var folder = new FixFolder(("main.tf", group));
+
+        await folder.WriteAsync("--notes");
+
+        Assert.Matches(added, folder.Read("main.tf"));
+        Assert.DoesNotContain(conflict, folder.Read("main.tf"), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_literal_that_all_environments_share_becomes_a_variable()
     {

@@ -62,7 +62,7 @@ internal sealed class FixFolder : IDisposable
         return new([.. paths.Select(path => (path, File.ReadAllText(Path.Join(sample, path))))]);
     }
 
-    /// <summary>Adds the code of <see cref="Deployment"/>, without which its second replica is unsafe.</summary>
+    /// <summary>Adds the code of <see cref="Deployment"/>, in which a scan finds no obstacle to a second replica.</summary>
     public FixFolder AddStatelessProgram(string folder = "") =>
         Add(folder + "Web/Web.csproj", ShopFixture.WebProject).Add(folder + "Web/Program.cs", ShopFixture.WebProgram);
 

@@ -57,7 +57,7 @@ public sealed class HelmAndKustomizeFixTests
             .Add("chart/values-staging.yaml", "image: test\n");
         var staging = await RenderAsync(folder, "values-staging.yaml");
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         var rendered = await RenderAsync(folder, "values-prod.yaml");
         Assert.Equal(["chart/templates/web.yaml", "chart/values-prod.yaml"], folder.ChangedPaths);
@@ -76,7 +76,7 @@ public sealed class HelmAndKustomizeFixTests
         using var folder = CreateChart().Add("chart/values-staging.yaml", "image: test\n");
         var staging = await RenderAsync(folder, "values-staging.yaml");
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal("# The defaults.\nreplicaCount: 2\nspreadOverHosts: true\n", folder.Read("chart/values.yaml"));
         Assert.Equal(staging, await RenderAsync(folder, "values-staging.yaml"));
@@ -97,7 +97,7 @@ public sealed class HelmAndKustomizeFixTests
             .Add("chart/templates/web.yaml", Template.Replace("      containers:", Option))
             .Add("chart/values.yaml", "replicaCount: 1\ntopologySpreadConstraints: [] # optional\n");
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(["chart/values.yaml"], folder.ChangedPaths);
         Assert.Contains(
@@ -118,7 +118,7 @@ public sealed class HelmAndKustomizeFixTests
             )
             .Add("chart/values.yaml", "front:\n  image: web\n");
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal("front:\n  image: web\n  replicaCount: 2\n", folder.Read("chart/values.yaml"));
         Assert.DoesNotContain("chart/charts/web/values.yaml", folder.ChangedPaths);
@@ -167,7 +167,7 @@ public sealed class HelmAndKustomizeFixTests
         using var folder = CreateOverlays(production);
         var before = await folder.RunProgramAsync("kustomize", "build", "overlays/prod");
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         var after = await folder.RunProgramAsync("kustomize", "build", "overlays/prod");
         Assert.Equal(["overlays/prod/kustomization.yaml"], folder.ChangedPaths);

@@ -62,7 +62,7 @@ public sealed class KubernetesFixTests
     {
         using var folder = Create(Deployment).AddStatelessProgram();
 
-        var output = await folder.RunAsync("fix");
+        var output = await folder.RunAsync("fix", "--unsafe");
 
         Assert.Contains(
             "web.yaml:6\n  - replicas: 1 # enough so far\n  + replicas: 2 # enough so far",
@@ -81,7 +81,7 @@ public sealed class KubernetesFixTests
     {
         using var folder = Create(mark + Deployment.ReplaceLineEndings(lineEnding)).AddStatelessProgram();
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(mark + Fixed.ReplaceLineEndings(lineEnding), folder.Read("web.yaml"));
     }
@@ -91,7 +91,7 @@ public sealed class KubernetesFixTests
     {
         using var folder = Create(Deployment.Replace("  replicas: 1 # enough so far\n", "")).AddStatelessProgram();
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(Fixed.Replace(" # enough so far", ""), folder.Read("web.yaml"));
     }
@@ -105,7 +105,7 @@ public sealed class KubernetesFixTests
             .Add("hpa.yaml", CreateAutoscaler(limits))
             .AddStatelessProgram();
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal(CreateAutoscaler("minReplicas: 2\n  maxReplicas: 4"), folder.Read("hpa.yaml"));
         Assert.DoesNotContain("replicas", folder.Read("web.yaml"), StringComparison.Ordinal);
@@ -172,7 +172,7 @@ public sealed class KubernetesFixTests
     {
         using var folder = Create(Deployment).Add("web-istio.yaml", Deployment).AddStatelessProgram();
 
-        await folder.WriteAsync();
+        await folder.WriteAsync("--unsafe");
 
         Assert.Equal((Fixed, Fixed), (folder.Read("web.yaml"), folder.Read("web-istio.yaml")));
     }
@@ -236,6 +236,7 @@ public sealed class KubernetesFixTests
 
         var (_, patch, _) = await Commands.ShopFixture.RunAsync(
             "fix",
+            "--unsafe",
             "--format",
             "diff",
             "--path",
@@ -247,20 +248,26 @@ public sealed class KubernetesFixTests
     }
 
     [Fact]
-    public async Task The_reports_of_a_scan_show_the_same_edit()
+    public async Task The_reports_of_a_scan_offer_no_second_replica_of_a_program()
     {
         using var folder = Create(Deployment).AddStatelessProgram();
 
-        var sarif = JsonNode.Parse(await folder.RunAsync("scan", "--format", "sarif"))!;
+        Assert.DoesNotContain("artifactChanges", await folder.RunAsync("scan", "--format", "sarif"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_reports_of_a_scan_show_the_same_edit()
+    {
+        using var folder = Create(Deployment.Replace("replicas: 1", "replicas: 2"));
+
+        var sarif = await folder.RunAsync("scan", "--format", "sarif");
         var comment = await folder.RunAsync("scan", "--format", "comment");
         var withoutFixes = await folder.RunAsync("scan", "--format", "sarif", "--fixes", "none");
 
-        var replacement = sarif["runs"]![0]!["results"]![0]!["fixes"]![0]!["artifactChanges"]![0]!["replacements"]![0]!;
-        Assert.Equal(
-            """{"deletedRegion":{"startLine":6,"startColumn":13,"endLine":6,"endColumn":14},"insertedContent":{"text":"2"}}""",
-            replacement.ToJsonString()
-        );
-        Assert.Contains("```diff\n@@ web.yaml:6 @@\n- replicas: 1", comment, StringComparison.Ordinal);
+        var result = JsonNode.Parse(sarif)!["runs"]![0]!["results"]!.AsArray().Single(other => other!["fixes"] is not null)!;
+        var replacement = result["fixes"]![0]!["artifactChanges"]![0]!["replacements"]![0]!;
+        Assert.Contains("topologySpreadConstraints:", $"{replacement["insertedContent"]}", StringComparison.Ordinal);
+        Assert.Matches(@"```diff\n@@ web.yaml:\d+ @@\n\+ +topologySpreadConstraints:", comment);
         Assert.DoesNotContain("artifactChanges", withoutFixes, StringComparison.Ordinal);
     }
 

@@ -16,12 +16,14 @@ public sealed class RetryFixTests
 
     [Theory]
     [InlineData("db.Rows.Take(20).ToListAsync()", "EnableRetryOnFailure")]
+    [InlineData("{ db.Rows.Add(new(1)); db.SaveChanges(); }", "AddInterceptors")]
+    [InlineData("db.SaveChangesAsync()", "AddInterceptors")]
     [InlineData("db.Rows.AsAsyncEnumerable()", "AddInterceptors")]
     [InlineData("{ foreach (var row in db.Rows) { } }", "AddInterceptors")]
     [InlineData("db.Rows.ExecuteDelete()", "AddInterceptors")]
     [InlineData("db.Database.BeginTransaction()", "AddInterceptors")]
-    [InlineData("{ db.SaveChanges(); Unrestored.Run(db); }", "AddInterceptors")]
-    [InlineData("{ try { db.SaveChanges(); } catch (InvalidOperationException) { throw; } }", "AddInterceptors")]
+    [InlineData("{ db.Rows.Count(); Unrestored.Run(db); }", "AddInterceptors")]
+    [InlineData("{ try { db.Rows.Count(); } catch (InvalidOperationException) { throw; } }", "AddInterceptors")]
     public async Task The_retries_of_EF_Core_are_used_only_if_all_code_allows_them(string body, string expected)
     {
         using var folder = Create(Registration, "(Db db) => " + body, Context);

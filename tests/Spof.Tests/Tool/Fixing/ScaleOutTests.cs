@@ -12,6 +12,7 @@ public sealed class ScaleOutTests
         """builder.Services.AddDbContext<Shop>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Shop")));""";
     private const string Redis =
         """builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString("Cache"));""";
+    private const string Untested = "A scan cannot show that two instances work together.";
     private const string Cookies = "builder.Services.AddAuthentication().AddCookie();";
     private const string Worker = "builder.Services.AddHostedService<Billing>();";
     private const string ChatHub = """class Chat : Hub { public Task Say() => Clients.All.SendAsync("said"); }""";
@@ -22,12 +23,35 @@ public sealed class ScaleOutTests
         "var shop = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>(); shop.Rows.Add(new(1)); shop.SaveChanges();";
 
     [Fact]
-    public async Task A_migration_and_its_seeding_get_one_lock_and_the_replica_is_safe()
+    public async Task A_replica_needs_consent_even_if_the_scan_finds_no_doubt()
+    {
+        using var folder = Create("");
+
+        await folder.AssertBlockedAsync(Untested, "SPOF7001");
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.False((bool)fix["isSafe"]!);
+        Assert.Contains("replicas: 2", folder.Read("web.yaml"));
+    }
+
+    [Fact]
+    public async Task A_lock_in_MySQL_needs_consent_because_a_cluster_may_deny_it()
+    {
+        const string MySql =
+            """builder.Services.AddDbContext<Shop>(o => o.UseMySQL(builder.Configuration.GetConnectionString("Shop")!));""";
+        using var folder = Create(MySql, GetShop + "shop.Database.Migrate();", packages: "MySql.EntityFrameworkCore")
+            .Add("web.yaml", Deployment.Replace("replicas: 1", "replicas: 2"));
+
+        await folder.AssertBlockedAsync("allows GET_LOCK", "SPOF4013");
+    }
+
+    [Fact]
+    public async Task A_migration_and_its_seeding_get_one_lock_before_the_replica()
     {
         const string Setup = "shop.Database.Migrate();\nif (!shop.Rows.Any()) { shop.Rows.Add(new(1)); shop.SaveChanges(); }";
         using var folder = Create(Database, GetShop + Setup);
 
-        var fix = await WriteAsync(folder);
+        var fix = await WriteAsync(folder, "--unsafe");
 
         Assert.StartsWith("migrate and seed under a database lock, then run 2 replicas", $"{fix["summary"]}");
         Assert.Contains($"Acquire(shop.Database);\n{Setup}\nmigrationLock.Dispose();\n", folder.Read(ProgramPath));
@@ -40,7 +64,7 @@ public sealed class ScaleOutTests
         const string Setup = "if (shop.Database.GetPendingMigrations().Any())\n{\n    shop.Database.Migrate();\n}";
         using var folder = Create(Database, GetShop + Setup);
 
-        await WriteAsync(folder);
+        await WriteAsync(folder, "--unsafe");
 
         Assert.Contains($"Acquire(shop.Database);\n{Setup}", folder.Read(ProgramPath));
     }
@@ -51,7 +75,7 @@ public sealed class ScaleOutTests
         const string Setup = "if (!shop.Rows.Any()) { shop.Rows.Add(new(1)); shop.SaveChanges(); }";
         using var folder = Create(Database, GetShop + Setup);
 
-        await WriteAsync(folder);
+        await WriteAsync(folder, "--unsafe");
 
         Assert.Contains($"Acquire(shop.Database);\n{Setup}", folder.Read(ProgramPath));
     }
@@ -66,13 +90,13 @@ public sealed class ScaleOutTests
             """;
         using var folder = Create(Database, Setup);
 
-        await WriteAsync(folder);
+        await WriteAsync(folder, "--unsafe");
 
         Assert.Contains("Acquire(services.GetRequiredService<Shop>().Database);\nif (!await", folder.Read(ProgramPath));
     }
 
     [Fact]
-    public async Task Any_other_write_at_startup_makes_the_replica_unsafe()
+    public async Task Any_other_write_at_startup_is_a_doubt_about_the_replica()
     {
         using var folder = Create(Database, GetShop + """shop.Database.ExecuteSqlRaw(File.ReadAllText("seed.sql"));""");
 
@@ -163,13 +187,13 @@ public sealed class ScaleOutTests
     )]
     [InlineData("_ = new LiteDB.LiteDatabase(args[0]);", "a database file")]
     [InlineData("""var hits = 0; app.MapPost("/a", () => { Interlocked.Increment(ref hits); });""", "memory that requests share")]
-    public async Task Code_that_may_rely_on_being_the_only_process_makes_the_replica_unsafe(string code, string? expected)
+    public async Task Code_that_may_rely_on_being_the_only_process_is_a_doubt_about_the_replica(string code, string? expected)
     {
         using var folder = Create(Database, code);
 
         var fix = await WriteAsync(folder);
 
-        Assert.Equal(expected is null, (bool)fix["isSafe"]!);
+        Assert.Equal(expected is null, HasNoKnownDoubt(fix));
         Assert.Contains(expected is null ? "" : $"It has {expected} (Web/Program.cs:", $"{fix["reason"]}");
     }
 
@@ -187,11 +211,15 @@ public sealed class ScaleOutTests
     [InlineData("AddSingleton", "bool _isClosed; public bool Toggle() => _isClosed = !_isClosed;", false)]
     [InlineData("AddSingleton", """readonly HttpClient _http = new(); readonly Lazy<string> _name = new(() => "a");""", true)]
     [InlineData("AddSingleton", "readonly List<int> _sizes = [1]; public int Get() => _sizes[0];", true)]
-    public async Task A_singleton_that_can_change_makes_the_replica_unsafe(string registration, string members, bool isSafe)
+    public async Task A_singleton_that_can_change_is_a_doubt_about_the_replica(
+        string registration,
+        string members,
+        bool hasNoDoubt
+    )
     {
         using var folder = Create($"builder.Services.{registration}<News>();", types: $$"""class News { {{members}} }""");
 
-        Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
+        Assert.Equal(hasNoDoubt, HasNoKnownDoubt(await WriteAsync(folder)));
     }
 
     [Theory]
@@ -292,16 +320,16 @@ public sealed class ScaleOutTests
     [Theory]
     [InlineData("Development", false)]
     [InlineData("Production", true)]
-    public async Task A_replica_in_the_Development_environment_is_unsafe(string environment, bool isSafe)
+    public async Task The_Development_environment_is_a_doubt_about_the_replica(string environment, bool hasNoDoubt)
     {
         using var folder = Create(Database, GetShop + "if (app.Environment.IsDevelopment()) shop.Database.Migrate();")
             .Add("web.yaml", $"{Deployment}          env: [{{ name: ASPNETCORE_ENVIRONMENT, value: {environment} }}]\n");
 
-        Assert.Equal(isSafe, (bool)(await WriteAsync(folder))["isSafe"]!);
+        Assert.Equal(hasNoDoubt, HasNoKnownDoubt(await WriteAsync(folder)));
     }
 
     [Fact]
-    public async Task A_sidecar_makes_the_replica_unsafe()
+    public async Task A_sidecar_is_a_doubt_about_the_replica()
     {
         using var folder = Create("").Add("web.yaml", Deployment + "        - { name: carts, image: 'redis:7' }\n");
 
@@ -309,7 +337,7 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
-    public async Task A_reference_to_a_project_that_was_not_read_makes_the_replica_unsafe()
+    public async Task A_reference_to_a_project_that_was_not_read_is_a_doubt_about_the_replica()
     {
         const string Reference = """<ItemGroup><ProjectReference Include="../Index/Index.fsproj" /></ItemGroup></Project>""";
         using var folder = Create("").Add("Index/Index.fsproj", """<Project Sdk="Microsoft.NET.Sdk" />""");
@@ -376,8 +404,7 @@ public sealed class ScaleOutTests
 
         var fixes = JsonNode.Parse(await folder.RunAsync("fix", "web", "--format", "json"))!["fixes"]!.AsArray();
 
-        Assert.Equal(unsafeReason is null, (bool)fixes[0]!["isSafe"]!);
-        Assert.StartsWith(unsafeReason ?? "", $"{fixes[0]!["reason"]}");
+        Assert.StartsWith(unsafeReason ?? Untested, $"{fixes[0]!["reason"]}");
     }
 
     [Theory]
@@ -391,7 +418,7 @@ public sealed class ScaleOutTests
             folder.Read("Web/Web.csproj").Replace("\"Npgsql\" Version=\"*", $"\"Npgsql\" Version=\"{version}")
         );
 
-        await WriteAsync(folder);
+        await WriteAsync(folder, "--unsafe");
 
         Assert.Equal(isAdded, folder.Read("Web/Web.csproj").Contains("DistributedLock.Postgres", StringComparison.Ordinal));
     }
@@ -552,7 +579,7 @@ public sealed class ScaleOutTests
             """;
         using var folder = Create(Cache).Add("Web/appsettings.json", $$"""{ "ConnectionStrings": { "Cache": "{{address}}" } }""");
 
-        await WriteAsync(folder);
+        await WriteAsync(folder, "--unsafe");
 
         Assert.Equal(isBlocked, folder.ChangedPaths.Length == 0);
     }
@@ -703,6 +730,8 @@ public sealed class ScaleOutTests
 
         Assert.Matches($"GET /a,Redis[^,]*,{strength}", await folder.RunAsync("routes", "--format", "csv"));
     }
+
+    private static bool HasNoKnownDoubt(JsonNode fix) => $"{fix["reason"]}".StartsWith(Untested, StringComparison.Ordinal);
 
     private static string Unwrap(string output) => string.Join(' ', output.Split().Where(word => word.Length > 0));
 

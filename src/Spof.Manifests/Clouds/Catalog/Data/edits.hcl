@@ -242,7 +242,7 @@ edit "aws_db_instance" {
   kinds   = ["AddInstance"]
   summary = "add a standby in another zone"
   set     = { multi_az = true }
-  blocked = this.no_standby ? "A read replica of SQL Server cannot have a standby." : given(availability_zone) ? "A Multi-AZ instance cannot name an availability zone." : is(engine, "sqlserver-ex", "sqlserver-web") ? "This edition of SQL Server does not support Multi-AZ." : null
+  blocked = this.no_standby ? "A read replica of SQL Server cannot have a standby." : given(availability_zone) ? "A Multi-AZ instance cannot name an availability zone." : is(engine, "sqlserver-ex", "sqlserver-web") ? "This edition of SQL Server does not support Multi-AZ." : is("SQL Server", known(this.technology)) && (backup_retention_period ?? 0) == 0 ? "Multi-AZ for SQL Server requires automated backups. Set 'backup_retention_period' first." : null
   caution = "The standby is billed like the primary."
 }
 
@@ -250,7 +250,7 @@ edit "AWS::RDS::DBInstance" {
   kinds   = ["AddInstance"]
   summary = "add a standby in another zone"
   set     = { MultiAZ = true }
-  blocked = this.no_standby ? "A read replica of SQL Server cannot have a standby." : given(availability_zone) ? "A Multi-AZ instance cannot name an availability zone." : is(engine, "sqlserver-ex", "sqlserver-web") ? "This edition of SQL Server does not support Multi-AZ." : null
+  blocked = this.no_standby ? "A read replica of SQL Server cannot have a standby." : given(availability_zone) ? "A Multi-AZ instance cannot name an availability zone." : is(engine, "sqlserver-ex", "sqlserver-web") ? "This edition of SQL Server does not support Multi-AZ." : is("SQL Server", known(this.technology)) && backup_retention_period == 0 ? "Multi-AZ for SQL Server requires automated backups. Set 'BackupRetentionPeriod' first." : null
   caution = "The standby is billed like the primary."
 }
 
@@ -260,10 +260,11 @@ edit "aws_elasticache_replication_group" {
   set = {
     automatic_failover_enabled = true
     multi_az_enabled           = true
-    num_cache_clusters         = this.instances < 2 && this.replicas == null ? 2 : null
-    replicas_per_node_group    = this.instances < 2 && this.replicas != null ? 1 : null
+    num_cache_clusters         = this.instances < 2 && (this.replicas ?? num_node_groups ?? number_cache_clusters) == null ? 2 : null
+    number_cache_clusters      = this.instances < 2 && number_cache_clusters != null ? 2 : null
+    replicas_per_node_group    = this.instances < 2 && (this.replicas ?? num_node_groups) != null ? 1 : null
   }
-  blocked = given(preferred_cache_cluster_azs) ? "It names the zones of its nodes." : given(known(find(subnet_group_name, "subnet group")).only_zone) ? "Its subnets are in one zone." : null
+  blocked = this.instances < 2 && given(node_group_configuration ?? cluster_mode.num_node_groups) ? "It configures its shards in a block. Add a replica to each there." : given(preferred_cache_cluster_azs) ? "It names the zones of its nodes." : given(known(find(subnet_group_name, "subnet group")).only_zone) ? "Its subnets are in one zone." : null
   caution = this.instances < 2 ? "The replica is billed like the primary." : null
 }
 
@@ -273,9 +274,10 @@ edit "AWS::ElastiCache::ReplicationGroup" {
   set = {
     AutomaticFailoverEnabled = true
     MultiAZEnabled           = true
-    NumCacheClusters         = this.instances < 2 && this.replicas == null ? 2 : null
+    NumCacheClusters         = this.instances < 2 && (this.replicas ?? num_node_groups) == null ? 2 : null
+    ReplicasPerNodeGroup     = this.instances < 2 && (this.replicas ?? num_node_groups) != null ? 1 : null
   }
-  blocked = given(preferred_cache_cluster_azs) ? "It names the zones of its nodes." : given(known(find(cache_subnet_group_name, "subnet group")).only_zone) ? "Its subnets are in one zone." : null
+  blocked = this.instances < 2 && given(node_group_configuration) ? "It configures its shards in a list. Add a replica to each there." : given(preferred_cache_cluster_azs) ? "It names the zones of its nodes." : given(known(find(cache_subnet_group_name, "subnet group")).only_zone) ? "Its subnets are in one zone." : null
   caution = this.instances < 2 ? "The replica is billed like the primary." : null
 }
 
