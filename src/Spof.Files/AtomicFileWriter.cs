@@ -50,6 +50,17 @@ internal sealed class AtomicFileWriter : IDisposable
     /// <summary>The readable and writable stream of the temporary file.</summary>
     public FileStream Stream { get; }
 
+    /// <summary>Deletes the temporary files of a target that a killed process left. The caller must be the only writer.</summary>
+    /// <exception cref="IOException">A file cannot be deleted.</exception>
+    public static void DeleteLeftovers(string target)
+    {
+        var pattern = $"{Path.GetFileName(target)}.{new string('?', $"{Guid.Empty:N}".Length)}{TemporaryExtension}";
+        Array.ForEach(
+            Directory.GetFiles(Path.GetDirectoryName(target)!, pattern, new EnumerationOptions { AttributesToSkip = 0 }),
+            File.Delete
+        );
+    }
+
     /// <summary>Closes the stream and replaces the file.</summary>
     /// <exception cref="IOException">The content cannot be written; the file is unchanged.</exception>
     public void Commit()

@@ -1,17 +1,15 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using System.Text.Unicode;
 using Spof.Files;
 
 namespace Spof.Fixing;
 
-/// <summary>Reads and writes the files that fixes change. Paths are relative to the scanned folder.</summary>
+/// <summary>Reads the files that fixes change, and decides whether they may be changed. Paths are relative to the scanned folder.</summary>
 /// <param name="root">The repository and the scanned folder.</param>
 internal sealed partial class EditableFiles(ScanRoot root)
 {
     private const int HeaderLength = 600;
-
-    /// <summary>Strict UTF-8. A byte order mark is kept as a character of the text, so it is written back.</summary>
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private static readonly string[] ForeignFolderNames =
     [
@@ -23,27 +21,35 @@ internal sealed partial class EditableFiles(ScanRoot root)
         "obj",
     ];
 
-    private readonly Dictionary<string, string?> _textsByPath = [];
+    private readonly Dictionary<string, byte[]?> _contentsByPath = [];
 
     public string GetFullPath(string path) => Path.GetFullPath(path, root.Folder);
 
-    /// <summary>Returns the text that a file had when it was first read; null if it is outside the root or is not UTF-8.</summary>
-    public string? Read(string path)
-    {
-        if (!_textsByPath.TryGetValue(path, out var text))
-        {
-            _textsByPath[path] = text = ReadCurrentText(path);
-        }
+    /// <summary>Returns the path of a file without symbolic links; null if it is outside the root.</summary>
+    public string? GetRealPath(string path) => root.Resolve(GetFullPath(path));
 
-        return text;
-    }
+    /// <summary>Returns the text that a file had when it was first read; null if it is outside the root or cannot be read.</summary>
+    /// <remarks>The byte order mark of UTF-8 is a character of the text, so that it is written back.</remarks>
+    public string? Read(string path) =>
+        GetContent(path) switch
+        {
+            null => null,
+            var bytes when Utf8.IsValid(bytes) => Encoding.UTF8.GetString(bytes),
+            var bytes => RegularFile.ReadText(new MemoryStream(bytes)),
+        };
+
+    /// <summary>Returns true if the file on disk is still the one to which a change applies.</summary>
+    public bool IsAsRead(FileChange change) =>
+        change.IsNewFile
+            ? !Path.Exists(GetFullPath(change.Path))
+            : ReadCurrentContent(change.Path) is { } bytes && bytes.SequenceEqual(Encoding.UTF8.GetBytes(change.Before));
 
     /// <summary>Returns why a file must not be changed; null if it can be.</summary>
     /// <param name="change">The change.</param>
     /// <param name="isForPatch">True if the change is only printed, so that it can be applied to another copy.</param>
     public Refusal? FindRefusal(FileChange change, bool isForPatch)
     {
-        var problem = root.Resolve(GetFullPath(change.Path)) switch
+        var problem = GetRealPath(change.Path) switch
         {
             null => "is outside the repository root",
             _ when change.Path.Any(c => char.IsControl(c) || c == '"') => "has a name that cannot be shown",
@@ -51,61 +57,12 @@ internal sealed partial class EditableFiles(ScanRoot root)
             _ when GetGeneratedMarkerRegex().IsMatch(change.Before.AsSpan(0, Math.Min(HeaderLength, change.Before.Length))) =>
                 "is generated",
             _ when change.IsNewFile => IsAsRead(change) ? null : "exists, but is not part of its project",
+            _ when !Utf8.IsValid(GetContent(change.Path)) =>
+                "is not UTF-8, so the edit could damage its other text. Save it as UTF-8",
             var real when !isForPatch && IsReadOnly(real) => "is read-only",
             _ => null,
         };
         return problem is null ? null : new($"The file to change {problem}.", new(change.Path, 1));
-    }
-
-    /// <summary>Writes all files or none. A symbolic link stays a link.</summary>
-    /// <exception cref="IOException">A file has changed since it was read, or cannot be written.</exception>
-    public void Write(IReadOnlyList<FileChange> changes)
-    {
-        var realPaths = changes.Select(change => root.Resolve(GetFullPath(change.Path))).ToList();
-        foreach (var (change, real) in changes.Zip(realPaths))
-        {
-            if (real is null || !IsAsRead(change) || realPaths.Count(other => other == real) > 1)
-            {
-                throw new IOException(
-                    $"Nothing was written, because '{change.Path}' has changed since the scan or is edited twice."
-                );
-            }
-        }
-
-        var written = 0;
-        try
-        {
-            for (; written < changes.Count; written++)
-            {
-                WriteText(realPaths[written]!, changes[written].After);
-            }
-        }
-        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
-        {
-            for (var index = 0; index < written; index++)
-            {
-                if (changes[index].IsNewFile)
-                {
-                    File.Delete(realPaths[index]!);
-                }
-                else
-                {
-                    WriteText(realPaths[index]!, changes[index].Before);
-                }
-            }
-
-            throw new IOException($"Nothing was written, because '{changes[written].Path}' cannot be written: {problem.Message}");
-        }
-    }
-
-    private bool IsAsRead(FileChange change) =>
-        change.IsNewFile ? !Path.Exists(GetFullPath(change.Path)) : ReadCurrentText(change.Path) == change.Before;
-
-    private static void WriteText(string path, string text)
-    {
-        using var writer = new AtomicFileWriter(path);
-        writer.Stream.Write(Utf8.GetBytes(text));
-        writer.Commit();
     }
 
     private static bool IsReadOnly(string path) =>
@@ -118,7 +75,17 @@ internal sealed partial class EditableFiles(ScanRoot root)
     )]
     private static partial Regex GetGeneratedMarkerRegex();
 
-    private string? ReadCurrentText(string path)
+    private byte[]? GetContent(string path)
+    {
+        if (!_contentsByPath.TryGetValue(path, out var content))
+        {
+            _contentsByPath[path] = content = ReadCurrentContent(path);
+        }
+
+        return content;
+    }
+
+    private byte[]? ReadCurrentContent(string path)
     {
         var fullPath = GetFullPath(path);
         if (!root.Contains(fullPath) || !File.Exists(fullPath))
@@ -131,9 +98,9 @@ internal sealed partial class EditableFiles(ScanRoot root)
             using var stream = RegularFile.OpenRead(fullPath);
             var bytes = new byte[stream.Length];
             stream.ReadExactly(bytes);
-            return Utf8.GetString(bytes);
+            return bytes;
         }
-        catch (Exception problem) when (problem is DecoderFallbackException or IOException or UnauthorizedAccessException)
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {
             return null;
         }

@@ -44,7 +44,12 @@ internal static class ScaleOutRemarks
         var doubts = string.Join(' ', reasons.OfType<string>().Distinct());
         var isProgram = components.Exists(component => !component.Projects.IsEmpty);
         var defaultReason = isProgram ? UntestedText : null;
-        return edit with { UnsafeReason = doubts.Length == 0 ? defaultReason : doubts, Checked = isProgram ? CheckedText : null };
+        return edit with
+        {
+            AddsInstance = true,
+            UnsafeReason = doubts.Length == 0 ? defaultReason : doubts,
+            Checked = isProgram ? CheckedText : null,
+        };
     }
 
     private static bool ChangesCommentedLine(ProposedEdit edit) =>

@@ -78,6 +78,9 @@ public sealed record ProposedEdit(string Summary)
     /// <summary>The number of existing values that the edit may change or remove in one of those objects.</summary>
     public int MaxChangedValues { get; init; }
 
+    /// <summary>True if it gives a component a second instance, which may rely on all earlier edits.</summary>
+    public bool AddsInstance { get; init; }
+
     /// <summary>True if it raises a maximum of one instance, which the owner may have set on purpose.</summary>
     public bool RaisesMaximum { get; init; }
 

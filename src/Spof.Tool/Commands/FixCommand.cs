@@ -67,7 +67,7 @@ internal sealed partial class FixCommand
         );
         if (shouldWrite)
         {
-            files.Write(plan.Changes);
+            new FixWriter(files).Write(plan);
         }
 
         var report = new FixReport(plan, shouldWrite);

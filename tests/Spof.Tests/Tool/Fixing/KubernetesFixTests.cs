@@ -270,16 +270,4 @@ public sealed class KubernetesFixTests
         Assert.Matches(@"```diff\n@@ web.yaml:\d+ @@\n\+ +topologySpreadConstraints:", comment);
         Assert.DoesNotContain("artifactChanges", withoutFixes, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public void No_file_is_written_if_one_has_changed_since_it_was_read()
-    {
-        using var folder = new FixFolder(("a.yaml", "a"), ("b.yaml", "edited meanwhile"));
-        var files = new Spof.Fixing.EditableFiles(new(folder.Root));
-
-        var error = Assert.Throws<IOException>(() => files.Write([new("a.yaml", "a", "A"), new("b.yaml", "b", "B")]));
-
-        Assert.Contains("'b.yaml' has changed", error.Message, StringComparison.Ordinal);
-        Assert.Empty(folder.ChangedPaths);
-    }
 }
