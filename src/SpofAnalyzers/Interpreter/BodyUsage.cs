@@ -19,6 +19,12 @@ internal sealed class BodyUsage(MethodBody body)
     /// <summary>The contexts in which the body is on the stack.</summary>
     public Stack<CallingContext> Activations { get; } = [];
 
+    /// <summary>The work on the body in all contexts, without that on its callees.</summary>
+    public long Steps { get; set; }
+
+    /// <summary>True if the body has been so expensive that further contexts are evaluated with less precision.</summary>
+    public bool IsExpensive => Steps > InterpreterLimits.MaxExactMethodSteps;
+
     /// <summary>Returns true if a block of the body can run in some context.</summary>
     public bool IsReached(BasicBlock block) => _isBlockReached[block.Ordinal];
 

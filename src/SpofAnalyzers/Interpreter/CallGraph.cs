@@ -19,6 +19,7 @@ internal sealed class CallGraph
     private readonly Dictionary<MethodBody, BodyUsage> _usages = [];
     private readonly Queue<Action> _deferred = [];
     private readonly long _maxSteps;
+    private BodyUsage? _current;
     private long _steps;
     private int _nodeCount;
     private int _depth;
@@ -140,7 +141,7 @@ internal sealed class CallGraph
         };
         if (!usage.Nodes.TryGetValue(context, out var node))
         {
-            context = ContextWidening.Widen(context, usage.Nodes.Count, usage.CountRecursion(context), scope);
+            context = ContextWidening.Widen(context, usage, scope);
             if (!usage.Nodes.TryGetValue(context, out node))
             {
                 usage.Nodes.Add(context, node = new(++_nodeCount, context));
@@ -181,10 +182,14 @@ internal sealed class CallGraph
     /// <summary>Charges steps to the budget. Returns false if it is exhausted.</summary>
     public bool TrySpendSteps(int steps)
     {
+        ChargeCurrentBody(steps);
         _steps += steps;
         IsStepLimitExceeded |= _steps > _maxSteps;
         return !IsStepLimitExceeded;
     }
+
+    /// <summary>Charges steps to the body that is being evaluated, but not to the budget of the program.</summary>
+    public void ChargeCurrentBody(int steps) => _current?.Steps += steps;
 
     private void EvaluateOrDefer(CallNode node, BodyUsage usage)
     {
@@ -196,6 +201,10 @@ internal sealed class CallGraph
         )
         {
             scope.AddUnresolvedCall("a generic method calls itself with ever larger type arguments");
+        }
+        else if (usage.Steps > InterpreterLimits.MaxMethodSteps)
+        {
+            scope.AddUnresolvedCall("the method exceeds the analysis limit");
         }
         else if (_depth >= InterpreterLimits.MaxCallDepth)
         {
@@ -221,6 +230,8 @@ internal sealed class CallGraph
             scope.AddUnresolvedCall("the code has a syntax error");
         }
 
+        var caller = _current;
+        _current = usage;
         usage.Activations.Push(scope.Node.Context);
         _depth++;
         if (!TrySpendSteps(StepsPerNode) || !new BodyInterpreter(this, scope.Node).TryEvaluate())
@@ -230,6 +241,7 @@ internal sealed class CallGraph
 
         _depth--;
         usage.Activations.Pop();
+        _current = caller;
         scope.Node.Complete();
     }
 }

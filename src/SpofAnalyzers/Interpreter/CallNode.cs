@@ -21,6 +21,13 @@ internal sealed record CallingContext(MethodBody Body, Value This, TypeBinding? 
     public int GetClosureDepth() =>
         Math.Max(Arguments.GetMax(Closure.GetDepth), Captures.GetMax(capture => Closure.GetDepth(capture.Item2)));
 
+    /// <summary>Returns the number of alternatives among the inputs. An input with a single value has none.</summary>
+    public int CountAlternatives() =>
+        Arguments
+            .Append(This)
+            .Concat(Captures.Select(capture => capture.Item2))
+            .Sum(input => (input as Union)?.Alternatives.Count ?? 0);
+
     public override int GetHashCode()
     {
         var target = Hash.Combine(Body.GetHashCode(), Hash.Combine(This.GetHashCode(), Types?.GetHashCode() ?? 0));

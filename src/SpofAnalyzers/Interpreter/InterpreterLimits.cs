@@ -34,6 +34,18 @@ internal static class InterpreterLimits
     /// <summary>The number of calling contexts of a method before all arguments are widened.</summary>
     public const int MaxContexts = 10_000;
 
+    /// <summary>The number of alternatives among the inputs of one calling context before all of them are widened.</summary>
+    public const int MaxContextSize = 128;
+
+    /// <summary>
+    /// The number of steps in all calling contexts of a method before its arguments are widened and its loops are no longer
+    /// unrolled. Each element of a collection that it queries counts as a step.
+    /// </summary>
+    public const int MaxExactMethodSteps = 500_000;
+
+    /// <summary>The number of such steps before each call to the method in a new context is an unresolved call.</summary>
+    public const int MaxMethodSteps = 4 * MaxExactMethodSteps;
+
     /// <summary>The maximum number of times that one pass evaluates a basic block.</summary>
     public const int MaxBlockVisits = 32;
 

@@ -66,6 +66,50 @@ public sealed class BudgetTests
         Assert.Equal([true, false], model.Projects.Select(p => p.Entries.Any(entry => !entry.Unknowns.IsEmpty)));
     }
 
+    [Theory]
+    [InlineData("await Retry(work, left - 1)")]
+    [InlineData("await Retry(async () => await work(), left - 1)")]
+    public async Task A_generic_local_function_that_calls_itself_is_analyzed_like_a_method(string repetition)
+    {
+        var program = $$"""
+            var app = WebApplication.Create(args);
+            app.MapGet("/", () => Retry(() => new HttpClient().GetStringAsync("https://rates.acme.io/"), 3));
+            app.Run();
+
+            async Task<T> Retry<T>(Func<Task<T>> work, int left)
+            {
+                try { return await work(); }
+                catch (HttpRequestException) when (left > 0) { return {{repetition}}; }
+            }
+            """;
+        using var repository = new Repository().AddFile("A/A.csproj", Web).AddFile("A/Program.cs", program);
+
+        var model = await repository.ReadAsync(budget: new(0.005, new FakeProcess()), cancellationToken: Cancellation);
+
+        Assert.DoesNotContain(model.Gaps, gap => gap.IsOverLimit);
+        Assert.NotEmpty(model.Projects[0].Entries.Single(entry => entry.Kind == EntryKind.Route).Needs);
+    }
+
+    [Fact]
+    public async Task Nested_loops_cost_the_precision_of_their_method_and_not_the_scan()
+    {
+        var loops = string.Concat(Enumerable.Range(0, 6).Select(level => $"foreach (var item{level} in items) "));
+        var program = $$"""
+            var app = WebApplication.Create(args);
+            app.MapGet("/loops", () => Count([{{string.Join(", ", Enumerable.Range(1, 30))}}]));
+            app.MapGet("/rates", () => new HttpClient().GetStringAsync("https://rates.acme.io/"));
+            app.Run();
+
+            static void Count(IEnumerable<int> items) { {{loops}} Console.WriteLine(item5); }
+            """;
+        using var repository = new Repository().AddFile("A/A.csproj", Web).AddFile("A/Program.cs", program);
+
+        var model = await repository.ReadAsync(budget: new(1, new FakeProcess()), cancellationToken: Cancellation);
+
+        Assert.DoesNotContain(model.Gaps, gap => gap.IsOverLimit);
+        Assert.Single(model.Projects[0].Entries.Single(entry => entry.Name == "GET /rates").Needs);
+    }
+
     [Fact]
     public async Task A_truncated_result_is_reused_only_with_the_same_limit()
     {

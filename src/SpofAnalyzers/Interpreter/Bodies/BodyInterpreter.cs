@@ -314,7 +314,7 @@ internal sealed partial class BodyInterpreter
     private bool TryUnrollLoop(BlockWorklist outerWorklist)
     {
         var head = _block;
-        if (_scenario is not null)
+        if (_scenario is not null || _usage.IsExpensive)
         {
             return false;
         }

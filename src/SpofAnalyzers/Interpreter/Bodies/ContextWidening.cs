@@ -1,16 +1,21 @@
 namespace SpofAnalyzers.Interpreter;
 
-/// <summary>Bounds the number of calling contexts of a method by making the arguments of later ones less precise.</summary>
+/// <summary>Bounds the number and the size of the calling contexts of a method by making their arguments less precise.</summary>
 internal static class ContextWidening
 {
-    /// <summary>Returns the context, made less precise if the method already has many contexts or is deeply recursive.</summary>
+    /// <summary>Returns the context, made less precise if it is large, or if the method is expensive or deeply recursive.</summary>
     /// <param name="context">A new calling context for the method.</param>
-    /// <param name="contextCount">The number of contexts that the method already has.</param>
-    /// <param name="recursionDepth">The number of times that the method is on the call stack.</param>
+    /// <param name="usage">The contexts that the method already has.</param>
     /// <param name="scope">The scope of the caller.</param>
-    public static CallingContext Widen(CallingContext context, int contextCount, int recursionDepth, CallScope scope)
+    public static CallingContext Widen(CallingContext context, BodyUsage usage, CallScope scope)
     {
-        if (contextCount >= InterpreterLimits.MaxContexts || recursionDepth >= InterpreterLimits.MaxRecursionDepth)
+        var contextCount = usage.Nodes.Count;
+        if (
+            contextCount >= InterpreterLimits.MaxContexts
+            || usage.IsExpensive
+            || usage.CountRecursion(context) >= InterpreterLimits.MaxRecursionDepth
+            || context.CountAlternatives() > InterpreterLimits.MaxContextSize
+        )
         {
             return WidenInputs(context, value => ReduceToType(value, scope));
         }

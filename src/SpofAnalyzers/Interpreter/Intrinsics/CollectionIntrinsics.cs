@@ -23,6 +23,7 @@ internal sealed class CollectionIntrinsics : IIntrinsic
             }
         }
 
+        scope.Graph.ChargeCurrentBody(elements.Count);
         return elements;
     }
 

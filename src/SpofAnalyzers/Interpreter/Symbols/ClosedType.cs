@@ -6,6 +6,7 @@ internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Ne
     private readonly int _hash = Hash.Combine(Type.Id, Next?._hash ?? 0);
 
     /// <summary>Adds bindings to a list. Parameters without an argument stay unbound.</summary>
+    /// <remarks>A name occurs once, so that the list does not grow when a generic local function calls itself.</remarks>
     public static TypeBinding? Bind(
         TypeBinding? outer,
         IEnumerable<ITypeParameterSymbol> parameters,
@@ -13,13 +14,18 @@ internal sealed record TypeBinding(string Name, ClosedType Type, TypeBinding? Ne
     ) =>
         parameters
             .Zip(arguments, (parameter, argument) => (parameter.Name, Type: argument))
-            .Aggregate(outer, (next, binding) => new(binding.Name, binding.Type, next));
+            .Aggregate(outer, (next, binding) => new(binding.Name, binding.Type, next?.Remove(binding.Name)));
 
     public ClosedType? Find(string name) => Name == name ? Type : Next?.Find(name);
 
     public int GetLargestSize() => Math.Max(Type.Size, Next?.GetLargestSize() ?? 0);
 
     public override int GetHashCode() => _hash;
+
+    private TypeBinding? Remove(string name) =>
+        Find(name) is null ? this
+        : Name == name ? Next
+        : new(Name, Type, Next!.Remove(name));
 }
 
 /// <summary>
