@@ -29,6 +29,11 @@ internal sealed partial class ParameterValues(
     [GeneratedRegex(@":(?<name>\w+)(\((?<argument>\d{0,9})[^)]*\))?")]
     private static partial Regex Constraint { get; }
 
+    /// <summary>Returns false for an API version. The value of any other parameter may be the ID of stored data.</summary>
+    public static bool MaySelectData(RouteParameter parameter) =>
+        parameter.Name != ApiVersionParameter
+        && !parameter.Constraints.Contains(":apiVersion", StringComparison.OrdinalIgnoreCase);
+
     public bool IsConfigured(string name) => configured.ContainsKey(name);
 
     /// <summary>Remembers the first item in the JSON response of a route, because other routes may take its ID.</summary>
@@ -59,10 +64,7 @@ internal sealed partial class ParameterValues(
             return [value];
         }
 
-        if (
-            parameter.Name == ApiVersionParameter
-            || parameter.Constraints.Contains(":apiVersion", StringComparison.OrdinalIgnoreCase)
-        )
+        if (!MaySelectData(parameter))
         {
             var documented = documents.Select(document => document.Info.Version?.TrimStart('v', 'V')).OfType<string>();
             return [.. documented.Concat(["1", "2", "3"]).Distinct()];

@@ -64,11 +64,15 @@ internal static partial class RequestPlanner
         {
             var own = written.FindAll(request => request.Program == program);
             program.ExcludedRoutes.UnionWith(own.Where(other => other.Definition.IsSkipped).SelectMany(FindPossibleRoutes));
-            program.ExcludedRoutes.UnionWith(
-                program.Project.Entries.Where(entry =>
-                    !plan.Settings.AllowsWrites && RouteWrites.Find(program, entry) is not null
-                )
-            );
+            if (!plan.Settings.AllowsWrites)
+            {
+                var entries = program.Project.Entries;
+                program.ExcludedRoutes.UnionWith(entries.Where(entry => RouteWrites.Find(program, entry) is not null));
+                program.RoutesWithoutIds.UnionWith(
+                    entries.Where(entry => RouteWrites.FindUnresolvedCall(program, entry) is not null)
+                );
+            }
+
             var defaults = CreateDefaultRequests(program)
                 .Where(request =>
                     !own.Exists(other => request.Entry is null ? other.Target == request.Target : other.Entry == request.Entry)

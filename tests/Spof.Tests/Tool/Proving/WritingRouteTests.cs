@@ -1,3 +1,4 @@
+using Microsoft.OpenApi;
 using Spof.Proving.Requests;
 
 namespace Spof.Tool.Tests.Proving;
@@ -5,6 +6,17 @@ namespace Spof.Tool.Tests.Proving;
 /// <summary>Tests which GET routes <c>spof prove</c> leaves to the user, because they may change data.</summary>
 public sealed class WritingRouteTests
 {
+    private const string UnresolvedRoutes = """
+        var app = builder.Build();
+        app.MapGet("/path/{id}", (int id, Acme.Store.Client store) => store.ArchiveAsync(id));
+        app.MapGet("/handled/{id}", async (int id, Acme.Store.Client store) => { try { await store.ArchiveAsync(id); } catch { } });
+        app.MapGet("/query", (int id, Acme.Store.Client store) => store.ArchiveAsync(id));
+        app.MapGet("/versioned/{version:apiVersion}", (Acme.Store.Client store) => store.ListAsync());
+        app.MapGet("/resolved/{id}", (int id) => id);
+        app.MapGet("/plain", (int id) => id);
+        app.Run();
+        """;
+
     [Theory]
     [InlineData("UseNpgsql(\"Host=localhost\")")]
     [InlineData("UseSqlite(\"Data Source=shop.db\")")]
@@ -182,6 +194,51 @@ public sealed class WritingRouteTests
         );
 
         Assert.Equal(["write"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Fact]
+    public async Task A_route_with_an_unresolved_call_is_not_called_with_an_ID_in_its_path()
+    {
+        using var folder = new ProofFolder(UnresolvedRoutes, "Acme.Store/1.0.0");
+
+        Assert.Equal(["handled", "path"], await ListSkippedRoutesAsync(folder));
+    }
+
+    [Theory]
+    [InlineData("/query", false, "/query")]
+    [InlineData("/query", true, "/query?id=1")]
+    [InlineData("/plain", false, "/plain?id=1")]
+    public async Task A_route_with_an_unresolved_call_gets_no_ID_in_its_query(string path, bool allowsWrites, string expected)
+    {
+        using var folder = new ProofFolder(UnresolvedRoutes, "Acme.Store/1.0.0");
+        var plan = await folder.CreatePlanAsync();
+        var requests = RequestPlanner.CreateRequests(
+            plan with
+            {
+                Settings = plan.Settings with { AllowsWrites = allowsWrites },
+            },
+            []
+        );
+        var operation = new OpenApiOperation
+        {
+            Parameters =
+            [
+                new OpenApiParameter
+                {
+                    Name = "id",
+                    In = ParameterLocation.Query,
+                    Required = true,
+                },
+            ],
+        };
+
+        var candidates = new RequestCandidates(
+            requests.Single(request => request.Target == path),
+            operation,
+            new(new Dictionary<string, string>(), [])
+        );
+
+        Assert.Equal(expected, candidates.GetNext()!.Target);
     }
 
     [Fact]
