@@ -15,6 +15,7 @@ internal static class AllRules
             .Where(t =>
                 !t.IsAbstract && t.IsSubclassOf(typeof(DiagnosticAnalyzer)) && !t.IsSubclassOf(typeof(DiagnosticSuppressor))
             )
+            .Where(t => t != typeof(InvalidCatalogAnalyzer))
             .OrderBy(t => t.Name, StringComparer.Ordinal)
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];

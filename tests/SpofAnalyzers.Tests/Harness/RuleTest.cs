@@ -206,7 +206,7 @@ internal sealed class RuleTest
         return $"{file}:{line} {id} {text.Substring(span.Start, span.Length)}";
     }
 
-    private sealed class InMemoryText(string path, string text) : AdditionalText
+    internal sealed class InMemoryText(string path, string text) : AdditionalText
     {
         public override string Path => path;
 

@@ -75,6 +75,7 @@ public sealed class AcceptSpofTests
                 typeof(DiagnosticAnalyzer).IsAssignableFrom(t)
                 && !typeof(DiagnosticSuppressor).IsAssignableFrom(t)
                 && !t.IsAbstract
+                && t != typeof(InvalidCatalogAnalyzer)
             )
             .SelectMany(t => ((DiagnosticAnalyzer)Activator.CreateInstance(t)!).SupportedDiagnostics)
             .Select(d => d.Id)

@@ -1,3 +1,6 @@
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Text;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Tests.Harness;
@@ -17,6 +20,21 @@ public sealed class CatalogTests
         """;
 
     private static ParsedCatalog Read(string text) => ParsedCatalog.FromText(SourceText.From(text));
+
+    [Theory]
+    [InlineData("/shop/spof.catalog.json", "{\n  \"libraries\": [ 3 ]\n}", "/shop/spof.catalog.json(2,18): warning SPOFBUILD002")]
+    [InlineData("/shop/Contoso.spof.catalog.json", "{", "/shop/Contoso.spof.catalog.json(1,2): warning SPOFBUILD002")]
+    [InlineData("/shop/spof.catalog.json", Full, null)]
+    [InlineData("/shop/appsettings.json", "{", null)]
+    public async Task A_build_reports_an_invalid_catalog_at_its_line(string path, string text, string? expected)
+    {
+        var diagnostics = await CSharpCompilation
+            .Create("Shop")
+            .WithAnalyzers([new InvalidCatalogAnalyzer()], new AnalyzerOptions([new RuleTest.InMemoryText(path, text)]))
+            .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(expected, diagnostics.SingleOrDefault()?.ToString().Split(": Not a valid catalog: ")[0]);
+    }
 
     [Fact]
     public void All_topics_are_read()

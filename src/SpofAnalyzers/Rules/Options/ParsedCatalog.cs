@@ -5,7 +5,7 @@ namespace SpofAnalyzers.Rules;
 
 /// <summary>
 /// Represents a catalog file, in which a company or a package describes hosts, methods and types for the projects that use it.
-/// The analyzers ignore invalid entries; the <c>spof</c> tool lists them.
+/// Invalid entries are skipped, and listed in <see cref="Problems"/>.
 /// </summary>
 internal sealed class ParsedCatalog
 {

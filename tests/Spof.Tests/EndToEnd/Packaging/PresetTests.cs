@@ -31,7 +31,7 @@ public sealed class PresetTests(PackedPackage package) : PackageTestBase(package
             .Assembly.GetTypes()
             .Where(t => t.GetCustomAttribute<DiagnosticAnalyzerAttribute>() is not null && !t.IsAbstract)
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!)
-            .Where(a => a is not DiagnosticSuppressor)
+            .Where(a => a is not (DiagnosticSuppressor or InvalidCatalogAnalyzer))
             .SelectMany(a => a.SupportedDiagnostics)
             .DistinctBy(d => d.Id)
             .OrderBy(d => d.Id, StringComparer.Ordinal),

@@ -29,7 +29,7 @@ public sealed partial class RulePageTests
     [
         .. typeof(DefaultRulesAnalyzer)
             .Assembly.GetTypes()
-            .Where(t => typeof(DiagnosticAnalyzer).IsAssignableFrom(t) && !t.IsAbstract)
+            .Where(t => typeof(DiagnosticAnalyzer).IsAssignableFrom(t) && !t.IsAbstract && t != typeof(InvalidCatalogAnalyzer))
             .Select(t => (DiagnosticAnalyzer)Activator.CreateInstance(t)!),
     ];
 
