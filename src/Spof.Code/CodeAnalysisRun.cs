@@ -29,7 +29,8 @@ internal sealed class CodeAnalysisRun
     private readonly IProgress<CodeProgress>? _progress;
     private readonly ParallelOptions _parallelOptions;
     private readonly Func<string, bool> _isExcluded;
-    private readonly LocalPackageCache _packages;
+    private readonly RestoredPackages _packages;
+    private readonly RuntimeAssemblyLocator _runtimeAssemblies = new();
     private readonly ScanBudget _budget;
     private readonly AnalysisCache _cache;
     private readonly ConcurrentBag<Gap> _gaps = [];
@@ -49,7 +50,7 @@ internal sealed class CodeAnalysisRun
         _progress = progress;
         _budget = options.Budget ?? new();
         _cache = new(options);
-        _packages = new LocalPackageCache(LocalPackageCache.GetFoldersToSearch(options));
+        _packages = new(root);
         _isExcluded = new PathGlobSet(options.Exclude).CreateFullPathPredicate(root);
         _parallelOptions = new ParallelOptions
         {
@@ -300,7 +301,9 @@ internal sealed class CodeAnalysisRun
     private PackageSet CreatePackageSet(ProjectAnalysisState project)
     {
         var files =
-            project.File.Kind == ProjectKind.AppHost ? [] : PackageFile.FindAll(project.File, project.References, _packages);
+            project.File.Kind == ProjectKind.AppHost
+                ? []
+                : PackageFile.FindAll(project.File, project.References, _runtimeAssemblies);
         return new(files.Select(file => _assemblies.GetOrAdd(file.Path, _ => new(file))), project.References.Packages);
     }
 
@@ -373,11 +376,7 @@ internal sealed class CodeAnalysisRun
             return;
         }
 
-        var resolver = new ReferenceResolver(
-            _root,
-            new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders(), _packages.Paths),
-            _packages
-        )
+        var resolver = new ReferenceResolver(_root, new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders()), _packages)
         {
             IgnoredPackages = _options.IgnoredPackages,
         };
@@ -670,7 +669,6 @@ internal sealed class CodeAnalysisRun
                 Files = project.File.Sources.Length,
                 PackagesResolved = project.References.ResolvedPackageCount,
                 PackagesRestored = project.References.PackagesRestored,
-                PackagesLocal = project.References.PackagesLocal,
                 PackagesMissing = project.References.PackagesMissing,
                 PackagesStubbed = project.References.PackagesStubbed,
                 AllFoundPackageIds = [.. project.References.Packages.Select(package => package.Id)],

@@ -61,9 +61,6 @@ public sealed record CodeReaderOptions
     /// <summary>The maximum number of projects to analyze concurrently; 0 for the number of processors.</summary>
     public int MaxParallelism { get; init; }
 
-    /// <summary>The folders that contain restored packages; null for the default folders of this machine.</summary>
-    public ImmutableArray<string>? PackageFolders { get; init; }
-
     /// <summary>
     /// The environment to analyze, such as "Production"; null for no specific one. Its configuration files are used even if its
     /// name is that of a development environment.

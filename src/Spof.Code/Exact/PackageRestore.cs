@@ -97,7 +97,7 @@ internal static class PackageRestore
                 .Select(p =>
                     CreateGap(
                         root.CreatePosition(p.Path),
-                        $"restore failed for this project ({string.Join(", ", errors[p.Path])}); only local packages are used."
+                        $"restore failed for this project ({string.Join(", ", errors[p.Path])}); some packages may be missing."
                     )
                 ),
         ];
@@ -106,7 +106,7 @@ internal static class PackageRestore
             [
                 CreateGap(
                     root.CreatePosition(projects[0].Path),
-                    $"the SDK exited with code {output.ExitCode}; only local packages are used."
+                    $"the SDK exited with code {output.ExitCode}; some packages may be missing."
                 ),
             ]
             : gaps;

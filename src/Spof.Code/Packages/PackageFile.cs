@@ -14,14 +14,18 @@ internal sealed record PackageFile(string PackageId, string Path)
     public bool IsOutsidePackage { get; init; }
 
     /// <summary>Returns the assemblies that run with a project, except those of the framework and the bundled libraries.</summary>
-    public static IEnumerable<PackageFile> FindAll(ProjectFile project, ResolvedReferences references, LocalPackageCache folders)
+    public static IEnumerable<PackageFile> FindAll(
+        ProjectFile project,
+        ResolvedReferences references,
+        RuntimeAssemblyLocator locator
+    )
     {
         var packages = references.Packages.Concat((project.CompilerReferences ?? []).SelectMany(FindContainingPackage));
         var files =
             from package in packages
             where !KnownAssemblies.IsFramework(package.Id)
             let folder = new ScanRoot(package.Path)
-            from path in folders.GetRuntimeAssemblies(package.Path, project.Framework)
+            from path in locator.GetAssemblies(package.Path, project.Framework)
             select new PackageFile(package.Id, path) { IsOutsidePackage = !folder.Contains(path) };
         var stored = project.AssemblyReferences.Select(path => new PackageFile(GetName(path), path));
         return files
@@ -33,7 +37,7 @@ internal sealed record PackageFile(string PackageId, string Path)
     private static string GetName(string path) => System.IO.Path.GetFileNameWithoutExtension(path);
 
     /// <summary>Recognizes the layout <c>ID/VERSION/lib/FRAMEWORK/NAME.dll</c>, in which the ID is in lowercase.</summary>
-    private static IEnumerable<PackageFolder> FindContainingPackage(string path)
+    public static IEnumerable<PackageFolder> FindContainingPackage(string path)
     {
         if (
             Directory.GetParent(path)?.Parent?.Parent is { Parent.Name: var id } folder

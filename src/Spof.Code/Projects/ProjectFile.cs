@@ -10,10 +10,7 @@ namespace Spof.Code.Projects;
 /// <param name="IsPrivate">Whether the reference is hidden from projects that reference this one.</param>
 internal sealed record PackageReference(string Id, string? Version, bool IsPrivate)
 {
-    /// <summary>
-    /// Whether central package management is enabled but lists no version for this package. In that case, none of the
-    /// versions in the NuGet package folder can be chosen.
-    /// </summary>
+    /// <summary>Whether central package management is enabled but lists no version for this package.</summary>
     public bool IsMissingCentralVersion { get; init; }
 }
 

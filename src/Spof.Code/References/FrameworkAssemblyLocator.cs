@@ -9,7 +9,7 @@ namespace Spof.Code.References;
 /// Locates the reference assemblies of .NET and ASP.NET Core. Prefers the targeting pack of the requested version, then the
 /// nearest targeting pack, then the implementation assemblies of an installed runtime.
 /// </summary>
-internal sealed class FrameworkAssemblyLocator(IReadOnlyList<string> dotnetFolders, IReadOnlyList<string> packageFolders)
+internal sealed class FrameworkAssemblyLocator(IReadOnlyList<string> dotnetFolders)
 {
     public const string NetCoreFrameworkName = "Microsoft.NETCore.App";
     public const string AspNetCoreFrameworkName = "Microsoft.AspNetCore.App";
@@ -34,9 +34,7 @@ internal sealed class FrameworkAssemblyLocator(IReadOnlyList<string> dotnetFolde
 
     private ImmutableArray<string> FindAssemblyPaths(string name, Version wanted)
     {
-        var packs = dotnetFolders
-            .Select(f => Path.Join(f, "packs", name + ".Ref"))
-            .Concat(packageFolders.Select(f => Path.Join(f, name.ToLowerInvariant() + ".ref")));
+        var packs = dotnetFolders.Select(f => Path.Join(f, "packs", name + ".Ref"));
         var pack = FindNearestVersionFolder(packs.SelectMany(GetVersionFolders), wanted);
         if (pack is not null && Directory.Exists(Path.Join(pack, "ref")))
         {

@@ -3,7 +3,7 @@ using Spof.Code.Projects;
 namespace Spof.Code.References;
 
 /// <summary>
-/// Replaces a package that is not available locally with the scanned project that builds it. A restored package is kept,
+/// Replaces a package that is not restored with the scanned project that builds it. A restored package is kept,
 /// because the program runs with that version and the source may have changed since.
 /// </summary>
 internal static class PackageToProjectSubstitution
@@ -11,7 +11,7 @@ internal static class PackageToProjectSubstitution
     /// <summary>Returns the projects with such packages replaced by project references, and a note gap for each one.</summary>
     public static IReadOnlyDictionary<string, ProjectFile> ReplacePackagesWithProjects(
         IReadOnlyDictionary<string, ProjectFile> projects,
-        LocalPackageCache packageCache,
+        RestoredPackages restored,
         IReadOnlyList<ProjectPackages> ignoredPackages,
         ScanRoot root
     )
@@ -43,7 +43,7 @@ internal static class PackageToProjectSubstitution
 
         bool IsMissing(ProjectFile project, PackageReference package) =>
             ProjectPackages.GetIds(ignoredPackages, project.AssemblyName).Contains(package.Id)
-            || packageCache.FindExactVersion(package.Id, PackageVersions.ParseRange(package.Version)) is null;
+            || !restored.Get(project).Packages.ContainsKey(package.Id);
     }
 
     private static ProjectFile ReplacePackagesWithProjects(
@@ -55,7 +55,7 @@ internal static class PackageToProjectSubstitution
     {
         var note = new Gap(
             root.CreatePosition(project.Path),
-            $"Package '{package.Id}' is not in a local package folder. Its project '{root.GetRelativePath(source.Path)}' is read instead, regardless of the version.",
+            $"Package '{package.Id}' is not restored. Its project '{root.GetRelativePath(source.Path)}' is read instead, regardless of the version.",
             GapKind.Note
         );
         return project with

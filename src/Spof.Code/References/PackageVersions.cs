@@ -12,12 +12,4 @@ internal static class PackageVersions
             : VersionRange.All;
 
     public static NuGetVersion? Parse(string text) => NuGetVersion.TryParse(text, out var version) ? version : null;
-
-    /// <summary>
-    /// Returns the inclusive lower bound of a range, which is the version that NuGet restore tries first. Returns null for a
-    /// floating range or one without such a bound, because only the feed can resolve those. Choosing some other installed
-    /// version would make the scan result depend on the contents of this machine's package folder.
-    /// </summary>
-    public static NuGetVersion? GetExactVersion(this VersionRange range) =>
-        range is { IsFloating: false, IsMinInclusive: true } ? range.MinVersion : null;
 }

@@ -9,11 +9,13 @@ namespace Spof.Code.References;
 /// <param name="Assemblies">The full paths of the assemblies to compile against.</param>
 /// <param name="Version">The version as written in the assets file.</param>
 /// <param name="Dependencies">The ID and the version range of each package that it depends on.</param>
+/// <param name="UsesAspNetCore">True if it has a framework reference to ASP.NET Core, which flows to the project.</param>
 internal sealed record RestoredPackage(
     string? Folder,
     IReadOnlyList<string> Assemblies,
     string Version,
-    IReadOnlyList<(string Id, string Range)> Dependencies
+    IReadOnlyList<(string Id, string Range)> Dependencies,
+    bool UsesAspNetCore
 );
 
 /// <summary>Represents the contents of <c>project.assets.json</c> for one target framework.</summary>
@@ -25,12 +27,11 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
     /// <summary>Reads the packages that were restored for a target framework.</summary>
     /// <param name="path">The path of the assets file.</param>
     /// <param name="framework">The project's framework.</param>
-    /// <param name="folders">The package folders to search in addition to those listed in the file.</param>
     /// <returns>The assets, or null if the file has no target for the framework.</returns>
     /// <exception cref="JsonException">The file is not valid JSON.</exception>
     /// <exception cref="IOException">The file cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The file is too large.</exception>
-    public static ProjectAssets? Read(string path, NuGetFramework framework, LocalPackageCache folders)
+    public static ProjectAssets? Read(string path, NuGetFramework framework)
     {
         using var document = Parse(path);
         var file = document.RootElement;
@@ -51,7 +52,7 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                 && target.Value.ValueKind == JsonValueKind.Object
             )
             {
-                string[] roots = [.. folders.Paths.Concat(ReadPackageFolders(file)).Distinct()];
+                string[] roots = [.. ReadPackageFolders(file)];
                 return new ProjectAssets(Read(target.Value, libraries, roots));
             }
         }
@@ -146,7 +147,8 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
                     packageFolder,
                     assemblies,
                     Version: library.Name[(slash + 1)..],
-                    ReadDependencies(library.Value)
+                    ReadDependencies(library.Value),
+                    UsesAspNetCore(library.Value)
                 );
             }
         }
@@ -158,6 +160,10 @@ internal sealed record ProjectAssets(IReadOnlyDictionary<string, RestoredPackage
         GetPropertyOrNull(library, "dependencies") is { ValueKind: JsonValueKind.Object } dependencies
             ? [.. dependencies.EnumerateObject().Select(dependency => (dependency.Name, dependency.Value.ToString()))]
             : [];
+
+    private static bool UsesAspNetCore(JsonElement library) =>
+        GetPropertyOrNull(library, "frameworkReferences") is { ValueKind: JsonValueKind.Array } frameworks
+        && frameworks.EnumerateArray().Any(name => $"{name}" == FrameworkAssemblyLocator.AspNetCoreFrameworkName);
 
     private static IEnumerable<string> ReadPackageFolders(JsonElement file) =>
         GetPropertyOrNull(file, "packageFolders") is { ValueKind: JsonValueKind.Object } folders

@@ -1,11 +1,17 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using System.Text.Json;
 using NuGet.Frameworks;
 using NuGet.Versioning;
+using Spof.Code.Packages;
 using Spof.Code.Projects;
 
 namespace Spof.Code.References;
+
+/// <summary>Represents a direct or transitive dependency of a project on a package.</summary>
+/// <param name="Id">The package ID.</param>
+/// <param name="Version">The requested version range.</param>
+/// <param name="IsDirect">Whether the project file references the package directly.</param>
+internal sealed record PackageRequest(string Id, VersionRange Version, bool IsDirect);
 
 /// <summary>Identifies the local folder of a package.</summary>
 /// <param name="Id">The package ID.</param>
@@ -38,9 +44,6 @@ internal sealed record ResolvedReferences
     /// <inheritdoc cref="LoadQuality.PackagesRestored"/>
     public ImmutableArray<string> PackagesRestored { get; init; } = [];
 
-    /// <inheritdoc cref="LoadQuality.PackagesLocal"/>
-    public ImmutableArray<string> PackagesLocal { get; init; } = [];
-
     /// <summary>The IDs of the packages that were not found and were replaced by libraries bundled with the tool.</summary>
     public ImmutableArray<string> PackagesStubbed { get; init; } = [];
 
@@ -54,10 +57,10 @@ internal sealed record ResolvedReferences
 }
 
 /// <summary>
-/// Resolves the framework and package references of a project. Prefers restored packages, then the requested versions in the
-/// local package folders, then the libraries bundled with the tool. All projects share the metadata references.
+/// Resolves the framework and package references of a project. A package that is not restored is replaced by the
+/// library that is bundled with the tool, if there is one. All projects share the metadata references.
 /// </summary>
-internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator frameworks, LocalPackageCache folders)
+internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator frameworks, RestoredPackages restoredPackages)
 {
     private readonly ConcurrentDictionary<string, MetadataReference> _referencesByPath = new(ScanRoot.PathComparer);
     private readonly ConcurrentDictionary<string, Version?> _assemblyVersionsByPath = new(ScanRoot.PathComparer);
@@ -92,7 +95,13 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
 
         var requests = GetPackageRequests(project, referenced);
         var ignoredIds = ProjectPackages.GetIds(IgnoredPackages, project.AssemblyName);
-        var (restored, ignoredRequests) = RemoveIgnoredPackages(ReadRestoredPackages(project, gaps), requests, ignoredIds);
+        var restore = restoredPackages.Get(project);
+        if (restore.Gap is { } unreadable)
+        {
+            gaps.Add(unreadable);
+        }
+
+        var (restored, ignoredRequests) = RemoveIgnoredPackages(restore.Packages, requests, ignoredIds);
         var foundIds = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var packages = new List<PackageFolder>();
         foreach (var (id, package) in restored)
@@ -105,31 +114,15 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             }
         }
 
-        var idsWithoutCentralVersion = project
-            .Packages.Where(p => p.IsMissingCentralVersion)
-            .Select(p => p.Id)
-            .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var unrestoredByMissingVersion = requests
-            .Where(r => !foundIds.Contains(r.Id))
-            .UnionBy(ignoredRequests, r => r.Id, StringComparer.OrdinalIgnoreCase)
-            .ToLookup(r => idsWithoutCentralVersion.Contains(r.Id));
-        var closure = PackageClosure.Resolve(unrestoredByMissingVersion[false], folders, project.Framework, ignoredIds);
-        LocalPackage[] localPackages = [.. closure.Found.Where(p => !foundIds.Contains(p.Id))];
-        foreach (var package in localPackages)
-        {
-            foundIds.Add(package.Id);
-            packages.Add(new PackageFolder(package.Id, package.Folder));
-            assemblies.AddRange(folders.GetCompileAssemblies(package, project.Framework));
-        }
-
-        if (!project.UsesAspNetCore && packages.Exists(package => folders.ReferencesAspNetCore(package, project.Framework)))
+        if (restored.Values.Any(package => package.UsesAspNetCore))
         {
             assemblies.AddRange(aspNetCoreAssemblies);
         }
 
         assemblies.AddRange(project.AssemblyReferences);
-        var missing = closure
-            .Missing.Concat(unrestoredByMissingVersion[true])
+        var missing = requests
+            .UnionBy(ignoredRequests, r => r.Id, StringComparer.OrdinalIgnoreCase)
+            .OrderBy(r => r.Id, StringComparer.OrdinalIgnoreCase)
             .Where(r =>
                 !foundIds.Contains(r.Id)
                 && !TryResolveFromSharedFramework(r.Id, netCoreAssemblies, aspNetCoreAssemblies, assemblies)
@@ -183,7 +176,6 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             [
                 .. requests.Where(r => restored.ContainsKey(r.Id)).Select(r => $"{r.Id}/{restored[r.Id].Version}"),
             ],
-            PackagesLocal = [.. localPackages.Select(p => $"{p.Id}/{p.Version.ToNormalizedString()}")],
             PackagesStubbed = [.. missingIdsByHasFallback[true]],
             PackagesMissing = unresolvedIds,
             AllMissingPackageIds = [.. missing.Select(r => r.Id), .. substitutedIds],
@@ -315,11 +307,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             References = [.. assemblies.Select(GetMetadataReference)],
             ReferencedPackageIds = [.. GetPackageRequests(project, referenced).Select(r => r.Id)],
             VersionsById = GetVersions(GetPackageRequests(project, referenced), restored: []),
-            ResolvedPackageCount = assemblies
-                .Select(p => folders.FindContainingPackageId(p))
-                .OfType<string>()
-                .Distinct(StringComparer.OrdinalIgnoreCase)
-                .Count(),
+            ResolvedPackageCount = assemblies.SelectMany(PackageFile.FindContainingPackage).DistinctBy(p => p.Path).Count(),
         };
     }
 
@@ -352,33 +340,6 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         return [.. requests.Values.OrderBy(r => r.Id, StringComparer.OrdinalIgnoreCase)];
     }
 
-    private IReadOnlyDictionary<string, RestoredPackage> ReadRestoredPackages(ProjectFile project, List<Gap> gaps)
-    {
-        var path = Path.Join(project.IntermediateFolder, "project.assets.json");
-        if (File.Exists(path) && root.Contains(path))
-        {
-            try
-            {
-                if (ProjectAssets.Read(path, project.Framework, folders) is { } assets)
-                {
-                    // The file can specify a package folder inside the repository, where a symbolic link can point anywhere.
-                    var packagesWithoutEscapingLinks = assets.Packages.Where(p =>
-                        !p.Value.Assemblies.Append(p.Value.Folder).OfType<string>().Any(root.IsEscapingLink)
-                    );
-                    return packagesWithoutEscapingLinks.ToDictionary(StringComparer.OrdinalIgnoreCase);
-                }
-            }
-            catch (Exception e) when (e is JsonException or IOException or UnauthorizedAccessException or InvalidDataException)
-            {
-                gaps.Add(
-                    new Gap(root.CreatePosition(path), $"File cannot be read: {FileReadErrors.Describe(e)}.", GapKind.Error)
-                );
-            }
-        }
-
-        return ImmutableDictionary<string, RestoredPackage>.Empty;
-    }
-
     /// <summary>
     /// Returns true if .NET or ASP.NET Core contains the assembly of a missing package, and adds the ASP.NET Core assemblies if
     /// needed. Worker and console projects reference those assemblies as packages.
@@ -406,14 +367,15 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         }
         else
         {
-            assemblies.AddMissing(aspNetCore);
+            assemblies.AddRange(aspNetCore);
         }
 
         return true;
     }
 
+    /// <remarks>They replace older restored ones, because a call does not bind if its assembly needs a newer version of another.</remarks>
     private static void AddExtensionsAssemblies(ImmutableArray<string> aspNetCore, AssemblySet assemblies) =>
-        assemblies.AddMissing(
+        assemblies.AddRange(
             aspNetCore.Where(p =>
                 Path.GetFileName(p).StartsWith("Microsoft.Extensions.", StringComparison.OrdinalIgnoreCase)
                 || HasAssemblyName(p, "System.Threading.RateLimiting")

@@ -1,6 +1,6 @@
 namespace Spof.Model;
 
-/// <summary>Records which NuGet packages a scan could read. This depends on the machine, not only on the repository.</summary>
+/// <summary>Records which NuGet packages a scan could read. This depends on the last restore, not only on the commit.</summary>
 /// <param name="Found">The IDs of the packages that were found for at least one project.</param>
 /// <param name="Missing">The packages that were not found, for each project that has any.</param>
 public sealed record PackageAvailability(ImmutableArray<string> Found, ImmutableArray<ProjectPackages> Missing)

@@ -44,7 +44,7 @@ public sealed class ProgressTests
         var steps = new ProgressRecorder();
 
         await new CodeReader().ReadAsync(
-            new CodeReaderOptions { RootPath = repository.Root, PackageFolders = [repository.Packages] },
+            new CodeReaderOptions { RootPath = repository.Root },
             steps,
             TestContext.Current.CancellationToken
         );

@@ -238,7 +238,7 @@ public sealed class ReferenceTests
     }
 
     [Fact]
-    public async Task A_package_in_the_local_folder_is_used_with_its_dependencies()
+    public async Task A_restored_package_is_used_with_its_dependencies()
     {
         using var repository = new Repository()
             .AddPackage(
@@ -257,7 +257,7 @@ public sealed class ReferenceTests
         var model = await repository.ReadAsync();
         var load = Assert.Single(model.Projects).Load;
         Assert.Equal(2, load.PackagesResolved);
-        Assert.Equal(["Acme.Client/1.2.0", "Acme.Core/1.0.0"], load.PackagesLocal);
+        Assert.Equal(["Acme.Client/1.2.0"], load.PackagesRestored);
         Assert.Equal(["Acme.Gone"], load.PackagesMissing);
         Assert.Equal(
             "Packages not found, so calls into them can only be matched by name: Acme.Gone.",
@@ -290,21 +290,21 @@ public sealed class ReferenceTests
                 "App.csproj",
                 """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
-            .AddFile("A.cs", "class A : OneAndAHalf;")
-            .AddFile(
-                "obj/project.assets.json",
-                """
-                {
-                  "version": 3,
-                  "targets": { "net10.0": { "Acme/1.5.0": { "type": "package", "compile": { "lib/net8.0/Acme.dll": {} } } } },
-                  "libraries": { "Acme/1.5.0": { "type": "package", "path": "acme/1.5.0" } }
-                }
-                """
-            );
+            .AddFile("A.cs", "class A : OneAndAHalf;");
+        repository.AddFile(
+            "obj/project.assets.json",
+            $$"""
+            {
+              "version": 3,
+              "targets": { "net10.0": { "Acme/1.5.0": { "type": "package", "compile": { "lib/net8.0/Acme.dll": {} } } } },
+              "libraries": { "Acme/1.5.0": { "type": "package", "path": "acme/1.5.0" } },
+              "packageFolders": { {{System.Text.Json.JsonSerializer.Serialize(repository.Packages)}}: {} }
+            }
+            """
+        );
         Assert.Empty(repository.Compile("App.csproj").GetErrors());
         var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
         Assert.Equal(["Acme/1.5.0"], load.PackagesRestored);
-        Assert.Empty(load.PackagesLocal);
     }
 
     [Theory]
@@ -313,7 +313,7 @@ public sealed class ReferenceTests
     [InlineData(
         """{ "targets": { "net10.0": { "Acme/1.0.0": { "type": "package", "compile": { "../../../x.dll": {} } } } }, "libraries": { "Acme/1.0.0": { "path": ".." } } }"""
     )]
-    public void An_unusable_assets_file_falls_back_to_the_package_folders(string assets)
+    public async Task An_unusable_assets_file_leaves_its_packages_missing(string assets)
     {
         using var repository = new Repository()
             .AddPackage("Acme", "1.0.0", "public class One;")
@@ -323,7 +323,7 @@ public sealed class ReferenceTests
             )
             .AddFile("A.cs", "class A : One;")
             .AddFile("obj/project.assets.json", assets);
-        Assert.Empty(repository.Compile("App.csproj").GetErrors());
+        Assert.Equal(["Acme"], Assert.Single((await repository.ReadAsync()).Projects).Load.PackagesMissing);
     }
 
     [Fact]
@@ -364,33 +364,32 @@ public sealed class ReferenceTests
         Assert.NotNull(compilation.GetTypeByMetadataName("Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions"));
     }
 
-    [Theory]
-    [InlineData("6.4.0", true)]
-    [InlineData("6.4", true)]
-    [InlineData("[6.4.0]", true)]
-    [InlineData("[6.4.0,7)", true)]
-    [InlineData("5.0.0", false)]
-    [InlineData("6.3.0", false)]
-    [InlineData("6.5.0", false)]
-    [InlineData("6.4.*", false)]
-    [InlineData("(6.4.0,7)", false)]
-    [InlineData("*", false)]
-    [InlineData("", false)]
-    public async Task Without_a_restore_only_exactly_the_requested_version_is_used(string requested, bool isUsed)
+    [Fact]
+    public void An_old_restored_abstraction_does_not_unbind_the_assemblies_that_replace_missing_packages()
     {
+        const string Abstractions = "Microsoft.Extensions.DependencyInjection.Abstractions";
         using var repository = new Repository()
-            .AddPackage("Acme", "6.4.0", "public class One;")
-            .AddPackage("Acme", "6.8.1", "public class Two;")
-            .AddFile(
-                "App.csproj",
-                $"""<Project Sdk="Microsoft.NET.Sdk"><ItemGroup><PackageReference Include="Acme" Version="{requested}" /></ItemGroup></Project>"""
+            .AddPackage(
+                Abstractions,
+                "8.0.0",
+                """
+                [assembly: System.Reflection.AssemblyVersion("8.0.0.0")]
+                namespace Microsoft.Extensions.DependencyInjection { public interface IServiceCollection; }
+                """
             )
-            .AddFile("A.cs", "class A;");
+            .AddFile(
+                "Lib.csproj",
+                $"""
+                <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net8.0</TargetFramework></PropertyGroup>
+                <ItemGroup><PackageReference Include="{Abstractions}" Version="8.0.0" /><PackageReference Include="Microsoft.Extensions.Http" Version="8.0.0" /></ItemGroup></Project>
+                """
+            )
+            .AddFile(
+                "A.cs",
+                "using Microsoft.Extensions.DependencyInjection; class A { void M(IServiceCollection s) => s.AddHttpClient(); }"
+            );
 
-        var load = Assert.Single((await repository.ReadAsync()).Projects).Load;
-
-        Assert.Equal(isUsed ? ["Acme/6.4.0"] : [], load.PackagesLocal.ToArray());
-        Assert.Equal(isUsed ? [] : ["Acme"], load.PackagesMissing.ToArray());
+        Assert.Empty(repository.Compile("Lib.csproj").GetErrors());
     }
 
     [Fact]
@@ -401,7 +400,7 @@ public sealed class ReferenceTests
         );
         using var repository = new Repository();
         SymbolicLinks.CreateToFolder(repository["shared"], Path.Combine(runtime, "shared"));
-        var paths = new FrameworkAssemblyLocator([repository.Root], []).GetAssemblyPaths(
+        var paths = new FrameworkAssemblyLocator([repository.Root]).GetAssemblyPaths(
             FrameworkAssemblyLocator.NetCoreFrameworkName,
             Projects.TargetFrameworks.Parse("net8.0")!
         );

@@ -43,12 +43,7 @@ public sealed class RootTests
     {
         using var repository = CreateRepository();
         var model = await new CodeReader().ReadAsync(
-            new CodeReaderOptions
-            {
-                RootPath = repository["src"],
-                FolderPath = repository["src/A"],
-                PackageFolders = [],
-            },
+            new CodeReaderOptions { RootPath = repository["src"], FolderPath = repository["src/A"] },
             null,
             CancellationToken.None
         );

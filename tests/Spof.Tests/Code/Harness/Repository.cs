@@ -111,8 +111,10 @@ internal sealed class Repository : IDisposable
         bool restores = false,
         Files.ScanBudget? budget = null,
         CancellationToken cancellationToken = default
-    ) =>
-        new CodeReader().ReadAsync(
+    )
+    {
+        Restore();
+        return new CodeReader().ReadAsync(
             new CodeReaderOptions
             {
                 RootPath = Root,
@@ -125,11 +127,20 @@ internal sealed class Repository : IDisposable
                 CacheFolder = cache,
                 ShouldRestorePackages = restores,
                 Budget = budget,
-                PackageFolders = [Packages],
             },
             progress: null,
             cancellationToken
         );
+    }
+
+    /// <summary>Restores the projects from <see cref="Packages"/>, if the test has added any.</summary>
+    public void Restore()
+    {
+        if (Directory.Exists(Packages))
+        {
+            FakeRestore.Run(Root, Packages);
+        }
+    }
 
     public ProjectFile ReadProject(string path) =>
         new ProjectFileReader(new ScanRoot(Root), _ => false).Read(this[path], solution: null);
@@ -141,12 +152,8 @@ internal sealed class Repository : IDisposable
     {
         var root = new ScanRoot(Root);
         var reading = new ProjectAnalysisState(ReadProject(path));
-        var packages = new LocalPackageCache([Packages]);
-        var resolver = new ReferenceResolver(
-            root,
-            new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders(), packages.Paths),
-            packages
-        );
+        Restore();
+        var resolver = new ReferenceResolver(root, new FrameworkAssemblyLocator(SdkLocation.GetDotnetFolders()), new(root));
         reading.References = resolver.Resolve(reading.File, referenced);
         reading.Sources = new ProjectSourceParser(root, new(), new()).Parse(reading.File, CancellationToken.None);
         reading.CreateCompilation([], new());

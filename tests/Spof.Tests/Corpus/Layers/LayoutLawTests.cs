@@ -90,12 +90,7 @@ public sealed class LayoutLawTests
             );
         }
 
-        var options = new CodeReaderOptions
-        {
-            RootPath = application.Root,
-            PackageFolders = [],
-            ShouldSkipEntryPoints = true,
-        };
+        var options = new CodeReaderOptions { RootPath = application.Root, ShouldSkipEntryPoints = true };
         var model = await new CodeReader().ReadAsync(options, progress: null, CancellationToken.None);
         return
         [

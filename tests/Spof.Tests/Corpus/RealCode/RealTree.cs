@@ -68,7 +68,7 @@ internal sealed class RealTree : IDisposable
             cancellationToken
         );
         var model = await new CodeReader().ReadAsync(
-            new CodeReaderOptions { RootPath = Folder, PackageFolders = [] },
+            new CodeReaderOptions { RootPath = Folder },
             progress: null,
             cancellationToken
         );

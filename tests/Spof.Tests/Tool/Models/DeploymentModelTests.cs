@@ -160,8 +160,10 @@ public sealed class DeploymentModelTests
         );
     }
 
-    [Fact]
-    public async Task A_catalog_of_a_package_applies()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_catalog_in_the_package_folder_applies_only_if_the_project_has_restored_it(bool isRestored)
     {
         using var packages = new TemporaryFolder()
             .WithFile(
@@ -174,13 +176,17 @@ public sealed class DeploymentModelTests
             .Deploy("desk", 2)
             .AddFile("k8s/carts.yaml", Cluster)
             .WriteTo(new TemporaryFolder(), "");
+        if (isRestored)
+        {
+            Spof.Code.Tests.Harness.FakeRestore.Run(repository.Root, packages.Root);
+        }
 
         var (_, output, _) = await ProcessState.RunSpofAsync(
             ["scan", repository.Root, "--no-cache", "--format", "json"],
             new Dictionary<string, string> { ["NUGET_PACKAGES"] = packages.Root }
         );
 
-        Assert.Contains("k8s:default/CacheCluster/carts", output, StringComparison.Ordinal);
+        Assert.Equal(isRestored, output.Contains("k8s:default/CacheCluster/carts", StringComparison.Ordinal));
     }
 
     [Theory]
