@@ -128,11 +128,18 @@ public static class QualityGate
             return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {inconclusiveReason}");
         }
 
+        var skippedChecks = assessment.Changes?.SkippedChecks ?? [];
+        if (strict && !skippedChecks.IsEmpty)
+        {
+            return new GateResult(GateOutcome.Inconclusive, "the baseline is too old for some checks (--strict)");
+        }
+
         var gapSuffix = assessment.Changes?.KnownGaps is [var known, ..] ? $"; as before, {known}" : "";
         var baselineSuffix = hasBaseline ? " compared with the baseline" : "";
+        var ageSuffix = skippedChecks.IsEmpty ? "" : ", which is too old for some checks";
         return new GateResult(
             GateOutcome.Passed,
-            $"passed (fail-on {FormatSeverity(failOn)}){baselineSuffix}{codeOnlySuffix}{gapSuffix}"
+            $"passed (fail-on {FormatSeverity(failOn)}){baselineSuffix}{ageSuffix}{codeOnlySuffix}{gapSuffix}"
         );
     }
 

@@ -142,12 +142,13 @@ public sealed class BaselineComparison
         var matchedFingerprints = baselineByFingerprint.Values.Select(f => f.Fingerprint);
         var goneFindings = _baseline.Findings.ExceptBy(matchedFingerprints, f => f.Fingerprint).OrderByDescending(f => f.Level);
 
-        newErrorGaps = newErrorGaps.AddRange(FindMissingRequiredValues(goneFindings.Any()));
+        newErrorGaps = newErrorGaps.AddRange(_baseline.HasComponents ? FindMissingRequiredValues(goneFindings.Any()) : []);
 
         // Components declared in an unreadable file would wrongly appear to be removed.
-        var findingsAboutChange = newErrorGaps.IsEmpty
-            ? ChangeFindings.Find(_current.System, _baseline, changes, goneFindings.Select(f => f.RuleId).ToHashSet())
-            : [];
+        var findingsAboutChange =
+            newErrorGaps.IsEmpty && _baseline.HasComponents
+                ? ChangeFindings.Find(_current.System, _baseline, changes, goneFindings.Select(f => f.RuleId).ToHashSet())
+                : [];
         var changeAssessment = applySettings(_current with { Findings = findingsAboutChange });
         changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, before: null)!));
 
@@ -191,6 +192,10 @@ public sealed class BaselineComparison
                 [
                     .. FindUnreadEdits().Concat(FindDeletedInvalidManifests()).Except(newErrorGaps.Select(gap => gap.At.Path)),
                 ],
+                SkippedChecks =
+                [
+                    .. BaselineContent.FindSkippedChecks(_baseline, _current.System, _currentFindingsByFingerprint.Values),
+                ],
                 KnownBefore = GetBaselineCoverageIfReduced(),
                 OneSidedPackages = PackageAvailability.FromSystem(_current.System).FindDifferences(_baseline.Packages),
             },
@@ -219,6 +224,7 @@ public sealed class BaselineComparison
             state.Components.Sum(c => 1 + c.Projects.Length + c.Dependencies - c.AssumedDependencies);
     }
 
+    /// <summary>Returns the edited unread files. Without their hashes, the check is reported as skipped.</summary>
     private IEnumerable<string> FindUnreadEdits() =>
         _baseline.UnreadHashes is { } known
             ? BaselineBuilder
@@ -351,7 +357,7 @@ public sealed class BaselineComparison
             || affectsMoreEntryPoints
             || hasFewerInstances
             || current.DependencyCount > before.DependencyCount
-            || current.StateCount > (before.StateCount ?? 0)
+            || (_baseline.HasDetails && current.StateCount > (before.StateCount ?? 0))
         )
         {
             return FindingChangeKind.Worse;

@@ -30,7 +30,10 @@ public sealed record Baseline(
     /// <summary>The IDs of the clients in the code that retry their calls.</summary>
     public ImmutableArray<string> RetryingClients { get; init; } = [];
 
-    /// <summary>The <see cref="Gap.ContentHash"/> values; null for a baseline file of an earlier version.</summary>
+    /// <summary>
+    /// The <see cref="Gap.ContentHash"/> values. Null for a file of an earlier version, which also lacks the retrying clients,
+    /// the counts of its findings, and possibly the components.
+    /// </summary>
     public ImmutableArray<string>? UnreadHashes { get; init; } = [];
 
     /// <summary>The packages that the scan could and could not read.</summary>

@@ -41,6 +41,9 @@ public sealed record SystemChanges
     /// <summary>The reasons why both the result and the baseline are incomplete. They do not fail the gate.</summary>
     public ImmutableArray<string> KnownGaps { get; init; } = [];
 
+    /// <summary>The kinds of change that were not checked because the baseline file is too old, such as "lost retries".</summary>
+    public ImmutableArray<string> SkippedChecks { get; init; } = [];
+
     /// <summary>The IDs of the packages that the comparison leaves out, so that both sides have the same ones.</summary>
     public ImmutableArray<string> IgnoredPackages { get; init; } = [];
 
@@ -66,6 +69,7 @@ public sealed record SystemChanges
     public bool HasNothingToReport =>
         !IsWorse
         && UnreadEdits.IsEmpty
+        && SkippedChecks.IsEmpty
         && Downtimes.IsEmpty
         && NotableChanges.All(c => c.Kind == FindingChangeKind.Moved)
         && !Parts.Any(p => p is { Before: null, IsThirdParty: true });

@@ -89,7 +89,7 @@ public sealed record SharedName(SharedNameKind Kind, string Name, string NodeId,
 /// <param name="Tool">The version of the tool that created the fragment.</param>
 public sealed record FragmentHeader(string Repository, string Key, string Tool)
 {
-    /// <summary>The fragment format version that this version of the tool reads and writes.</summary>
+    /// <summary>The fragment format version that this version of the tool writes.</summary>
     public const int CurrentFormatVersion = 1;
 
     [JsonPropertyOrder(-1)]

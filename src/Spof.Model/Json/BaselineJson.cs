@@ -7,46 +7,26 @@ namespace Spof.Model.Json;
 /// </summary>
 public static class BaselineJson
 {
-    private const int Version = 2;
-
     /// <summary>Writes a baseline as UTF-8 JSON that ends with a line feed.</summary>
     public static void Write(Stream stream, Baseline baseline) => SpofJson.WriteDocument(stream, ToDocument(baseline));
 
-    /// <summary>Reads a baseline. Returns null for other JSON, such as a scan result.</summary>
-    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has another version.</exception>
+    /// <summary>Reads a baseline of this or an earlier version. Returns null for other JSON, such as a scan result.</summary>
+    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has a later version.</exception>
     public static Baseline? Read(ReadOnlySpan<byte> text)
     {
-        var reader = new Utf8JsonReader(text);
-        // The first token opens the object, and the second is the name of its first member.
-        var startsWithVersion =
-            reader.Read()
-            && reader.Read()
-            && reader.TokenType == JsonTokenType.PropertyName
-            && reader.ValueTextEquals("baselineVersion"u8);
-        if (!startsWithVersion)
+        if (StoredFormat.FindVersion(text, "baselineVersion"u8) is not { } version)
         {
             return null;
         }
 
-        var hasSupportedVersion =
-            reader.Read()
-            && reader.TokenType == JsonTokenType.Number
-            && reader.TryGetInt32(out var version)
-            && version == Version;
-        if (!hasSupportedVersion)
-        {
-            throw new JsonException(
-                $"This version of the tool reads baselines of version {Version}. Run 'spof baseline create' again."
-            );
-        }
-
-        var document = JsonSerializer.Deserialize(text, SpofJson.IndentedOptions.GetJsonTypeInfo<BaselineDocument>())!;
+        var current = StoredFormat.Baseline.Migrate(text, version);
+        var document = JsonSerializer.Deserialize(current, SpofJson.IndentedOptions.GetJsonTypeInfo<BaselineDocument>())!;
         return FromDocument(document);
     }
 
     private static BaselineDocument ToDocument(Baseline baseline) =>
         new(
-            Version,
+            StoredFormat.Baseline.CurrentVersion,
             baseline.Findings,
             baseline.EntryPoints,
             baseline.Targets,

@@ -16,13 +16,7 @@ public sealed class StoredFragment
         (_getJsonLines, _headLength) = (lines, head.Length);
         Head = JsonSerializer.Deserialize(head, SpofJson.CompactOptions.GetJsonTypeInfo<FragmentHeader>())
             ?? throw new JsonException("The header is empty.");
-        if (Head.FragmentVersion != FragmentHeader.CurrentFormatVersion)
-        {
-            throw new JsonException(
-                $"It has format version {Head.FragmentVersion}; this version of the tool reads {FragmentHeader.CurrentFormatVersion}."
-            );
-        }
-
+        StoredFormat.Fragment.ParseVersion($"{Head.FragmentVersion}");
         if (Head.Repository is null || !FragmentHeader.IsValidRepositoryName(Head.Repository))
         {
             throw new JsonException("It has no repository name.");
@@ -34,14 +28,15 @@ public sealed class StoredFragment
     /// <summary>The UTF-8 JSON of the header and the body, each followed by a line feed.</summary>
     public ReadOnlyMemory<byte> JsonLines => _getJsonLines();
 
-    /// <summary>Deserializes the complete fragment.</summary>
+    /// <summary>Deserializes the complete fragment. The body of an earlier version is migrated.</summary>
     /// <exception cref="JsonException">The body was not created by <see cref="FragmentFile.Serialize"/>.</exception>
-    public RepositoryFragment Deserialize() =>
-        new(
-            Head,
-            JsonSerializer.Deserialize(JsonLines.Span[_headLength..], SpofJson.CompactOptions.GetJsonTypeInfo<FragmentBody>())
-                ?? throw new JsonException("The body is empty.")
-        );
+    public RepositoryFragment Deserialize()
+    {
+        var current = StoredFormat.Fragment.Migrate(JsonLines.Span[_headLength..], $"{Head.FragmentVersion}");
+        var body = JsonSerializer.Deserialize(current, SpofJson.CompactOptions.GetJsonTypeInfo<FragmentBody>())
+            ?? throw new JsonException("The body is empty.");
+        return new(Head with { FragmentVersion = FragmentHeader.CurrentFormatVersion }, body);
+    }
 }
 
 /// <summary>

@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -11,7 +10,7 @@ namespace Spof.Model.Json;
 /// </summary>
 public static class SpofJson
 {
-    /// <summary>The schema version. A reader rejects other major versions; minor versions only add members.</summary>
+    /// <summary>The schema version. A reader rejects later major versions; minor versions only add members.</summary>
     public const string SchemaVersion = "1.0";
 
     /// <summary>The serializer options for single-line output.</summary>
@@ -43,42 +42,24 @@ public static class SpofJson
         stream.WriteByte((byte)'\n');
     }
 
-    /// <summary>Reads an assessment that <see cref="Write"/> wrote.</summary>
-    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has another major version.</exception>
+    /// <inheritdoc cref="Read(ReadOnlySpan{byte})"/>
     public static Assessment Read(Stream stream)
     {
         // Buffer the whole stream. Otherwise the serializer searches for the end of each array again after every chunk.
         using var text = new MemoryStream(stream.CanSeek ? (int)Math.Min(stream.Length - stream.Position, Array.MaxLength) : 0);
         stream.CopyTo(text);
-        var bytes = text.GetBuffer().AsSpan(0, (int)text.Length);
-
-        // The version is the first member. Check it before deserializing, so that a file of another version is reported as
-        // such, and not as a file with a missing member.
-        var reader = new Utf8JsonReader(bytes, isFinalBlock: false, state: default);
-        var startsWithVersion =
-            reader.Read()
-            && reader.Read()
-            && reader.TokenType == JsonTokenType.PropertyName
-            && reader.ValueTextEquals("schemaVersion"u8);
-        if (startsWithVersion && reader.Read())
-        {
-            CheckVersion(Encoding.UTF8.GetString(reader.ValueSpan));
-        }
-
-        var document = JsonSerializer.Deserialize(bytes, IndentedOptions.GetJsonTypeInfo<SpofDocument>())
-            ?? throw new JsonException("The document is empty.");
-        CheckVersion(document.SchemaVersion);
-        return JsonValidation.CheckReferences(FromDocument(document));
+        return Read(text.GetBuffer().AsSpan(0, (int)text.Length));
     }
 
-    private static void CheckVersion(string version)
+    /// <summary>Reads the UTF-8 text that <see cref="Write"/> wrote in this or an earlier release.</summary>
+    /// <exception cref="JsonException">The text is not valid JSON, lacks a member, or has a later major version.</exception>
+    public static Assessment Read(ReadOnlySpan<byte> text)
     {
-        if (version.Split('.')[0] != SchemaVersion.Split('.')[0])
-        {
-            throw new JsonException(
-                $"The document has schema version {version}; this version of the tool reads {SchemaVersion}."
-            );
-        }
+        var version = StoredFormat.FindVersion(text, "schemaVersion"u8);
+        var current = version is null ? text : StoredFormat.Result.Migrate(text, version);
+        var document = JsonSerializer.Deserialize(current, IndentedOptions.GetJsonTypeInfo<SpofDocument>())
+            ?? throw new JsonException("The document is empty.");
+        return JsonValidation.CheckReferences(FromDocument(document));
     }
 
     private static JsonSerializerOptions CreateCompactOptions()

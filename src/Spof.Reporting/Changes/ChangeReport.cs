@@ -92,13 +92,14 @@ public static partial class ChangeReport
             c.Now?.Fingerprint ?? c.Before!.Fingerprint
         ));
         var document = new ChangeDocument(
-            "1.0",
+            "1.1",
             changes.IsWorse,
             assessment.System.Coverage.Share,
             changes.KnownBefore,
             [.. findings, .. hidden],
             [.. changes.Downtimes],
-            [.. changes.Parts]
+            [.. changes.Parts],
+            [.. changes.SkippedChecks]
         );
         return JsonSerializer.Serialize(document, Options.GetJsonTypeInfo<ChangeDocument>());
     }
@@ -110,7 +111,8 @@ public static partial class ChangeReport
         double? KnownBefore,
         FindingChangeRow[] Findings,
         DowntimeChange[] Downtimes,
-        ComponentChange[] Parts
+        ComponentChange[] Parts,
+        string[] SkippedChecks
     );
 
     private sealed record FindingChangeRow(

@@ -86,6 +86,12 @@ internal static class ChangeText
             _ => null,
         };
 
+    /// <summary>Describes the checks for which the baseline lacks the facts; null if there are none.</summary>
+    public static string? DescribeSkippedChecks(SystemChanges? changes) =>
+        changes?.SkippedChecks is [_, ..] checks
+            ? $"The baseline is too old to check for {Phrases.FormatAll([.. checks])}. Run 'spof baseline create'."
+            : null;
+
     /// <summary>Returns the warnings that are shown to a reviewer before the findings.</summary>
     public static IEnumerable<string> GetWarnings(Assessment assessment)
     {
@@ -114,6 +120,11 @@ internal static class ChangeText
         if (DescribePackageDifference(assessment.Changes) is { } difference)
         {
             yield return difference;
+        }
+
+        if (DescribeSkippedChecks(assessment.Changes) is { } skippedChecks)
+        {
+            yield return skippedChecks;
         }
 
         if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)

@@ -77,6 +77,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         [
             $"Compared with the baseline: {ChangeText.FormatCounts(assessment, changes)}",
             ChangeText.DescribePackageDifference(changes),
+            ChangeText.DescribeSkippedChecks(changes),
         ];
         return [.. title, .. sentences.OfType<string>().SelectMany(sentence => Wrap("", sentence))];
     }

@@ -504,17 +504,6 @@ public sealed class ChangeGateTests : IDisposable
         Assert.StartsWith("::warning file=deploy/blog.yaml,line=11,", annotations, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_version_1_baseline_is_rejected()
-    {
-        _shop.Write(".spof/baseline.json", """{ "baselineVersion": 1, "findings": [], "entryPoints": [], "broken": [] }""");
-
-        var (code, _, error) = await _shop.ScanAsync("--baseline", _shop.GetPath(".spof/baseline.json"));
-
-        Assert.Equal(2, code);
-        Assert.Contains("Run 'spof baseline create' again", error, StringComparison.Ordinal);
-    }
-
     private static string CreateDeployment(string name, string variables = "", string placement = "") =>
         $$"""
             apiVersion: apps/v1

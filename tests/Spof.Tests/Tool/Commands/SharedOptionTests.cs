@@ -82,7 +82,7 @@ public sealed class SharedOptionTests : IDisposable
             "always",
         ]);
         Assert.True(code is 0 or 1, error);
-        Assert.Equal("1.0", JsonElement.Parse(text).GetProperty("schemaVersion").GetString());
+        Assert.Matches(@"^1\.\d+$", JsonElement.Parse(text).GetProperty("schemaVersion").GetString());
         Assert.DoesNotContain('\e', text);
     }
 
