@@ -30,9 +30,9 @@ internal sealed class BaselineLoader(
         try
         {
             var text = File.Exists(path)
-                ? File.ReadAllBytes(CommandLinePath.Validate(path))
+                ? StoredFile.ReadUtf8(path)
                 : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
-            return BaselineJson.Read(text) ?? BaselineBuilder.Build(SpofJson.Read(new MemoryStream(text)));
+            return BaselineJson.Read(text) ?? BaselineBuilder.Build(SpofJson.Read(text));
         }
         catch (JsonException problem)
         {

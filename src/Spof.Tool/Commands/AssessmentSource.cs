@@ -53,8 +53,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     {
         try
         {
-            using var stream = File.OpenRead(CommandLinePath.Validate(path));
-            var result = SpofJson.Read(stream);
+            var result = SpofJson.Read(StoredFile.ReadUtf8(path));
             return Analysis.FailureSimulator.CanSimulateAllAdvice(result)
                 ? result
                 : throw new JsonException("It recommends a fix that its system does not allow.");
