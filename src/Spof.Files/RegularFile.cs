@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Formats.Tar;
-using System.Text;
 
 namespace Spof.Files;
 
@@ -27,32 +25,27 @@ internal static class RegularFile
         return File.OpenRead(path);
     }
 
+    /// <summary>Opens a regular file to read a part of its text.</summary>
+    /// <inheritdoc cref="OpenRead" path="/exception"/>
+    public static TextReader OpenText(string path) => Decode(OpenRead(path), leaveOpen: false);
+
     /// <summary>Returns the text of a regular file.</summary>
     /// <inheritdoc cref="OpenRead" path="/exception"/>
     public static string ReadText(string path)
     {
-        using var reader = new StreamReader(OpenRead(path));
-        return reader.ReadToEnd();
+        using var file = OpenRead(path);
+        return ReadText(file);
     }
 
     /// <summary>
-    /// Reads a whole file as UTF-8, unless a byte order mark specifies another encoding. Avoids the three copies that a
-    /// <see cref="StreamReader"/> would make.
+    /// Reads the rest of a stream as UTF-8, unless a byte order mark specifies another encoding. The mark is not part of the
+    /// text, and the stream stays open.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read.</exception>
     public static string ReadText(Stream file)
     {
-        var length = (int)file.Length;
-        var bytes = ArrayPool<byte>.Shared.Rent(length);
-        length = file.ReadAtLeast(bytes.AsSpan(0, length), length, throwOnEndOfStream: false);
-
-        // Every byte order mark (UTF-8, UTF-16 or UTF-32) starts with 0x00, 0xEF, 0xFE or 0xFF.
-        var mayHaveByteOrderMark = length > 0 && bytes[0] is 0 or >= 0xEF;
-        var text = mayHaveByteOrderMark
-            ? new StreamReader(new MemoryStream(bytes, 0, length)).ReadToEnd()
-            : Encoding.UTF8.GetString(bytes, 0, length);
-        ArrayPool<byte>.Shared.Return(bytes);
-        return text;
+        using var reader = Decode(file, leaveOpen: true);
+        return reader.ReadToEnd();
     }
 
     /// <summary>Verifies that the path is a regular file, so that opening it cannot block.</summary>
@@ -67,6 +60,8 @@ internal static class RegularFile
             throw new IOException("The file is not a regular file.");
         }
     }
+
+    private static StreamReader Decode(Stream file, bool leaveOpen) => new(file, leaveOpen: leaveOpen);
 
     /// <summary>Returns the type of an empty file. Only the tar API exposes the type without opening the file.</summary>
     private static TarEntryType? GetFileType(string path)

@@ -102,7 +102,7 @@ internal static class FileBasedApp
     /// <summary>Reads the directives, which must precede the first C# token. The compiler is not loaded for this.</summary>
     private static List<Directive> ReadDirectives(string path)
     {
-        using var reader = new StreamReader(RegularFile.OpenRead(path), Encoding.UTF8);
+        using var reader = RegularFile.OpenText(path);
         var buffer = new char[HeaderLength];
         var directives = new List<Directive>();
         var lineNumber = 0;

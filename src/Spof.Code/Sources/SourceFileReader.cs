@@ -49,7 +49,7 @@ internal static class SourceFileReader
             return false;
         }
 
-        using var reader = new StreamReader(RegularFile.OpenRead(path), Encoding.UTF8);
+        using var reader = RegularFile.OpenText(path);
         var buffer = new char[HeaderLength];
         var header = buffer.AsSpan(0, reader.ReadBlock(buffer));
         return header.Contains("EntityFrameworkCore.Migrations", StringComparison.Ordinal)

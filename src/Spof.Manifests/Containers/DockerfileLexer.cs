@@ -69,7 +69,7 @@ internal static partial class DockerfileLexer
     {
         foreach (var line in lines)
         {
-            var trimmed = line.AsSpan().Trim().TrimStart('\uFEFF');
+            var trimmed = line.AsSpan().Trim();
             if (trimmed.IsEmpty || trimmed[0] != '#')
             {
                 return '\\';
@@ -93,7 +93,7 @@ internal static partial class DockerfileLexer
 
     private static string ReadLogicalLine(string[] lines, ref int lineIndex, char escape)
     {
-        var first = lines[lineIndex].AsSpan().Trim().TrimStart('\uFEFF');
+        var first = lines[lineIndex].AsSpan().Trim();
         if (first[^1] != escape)
         {
             return first.ToString();

@@ -39,7 +39,6 @@ internal static class EnvFileReader
                 return;
             }
 
-            _position = text.StartsWith('\uFEFF') ? 1 : 0;
             while (_position < text.Length)
             {
                 SkipBlanks();

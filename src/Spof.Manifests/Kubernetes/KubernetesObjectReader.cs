@@ -48,11 +48,18 @@ internal sealed class KubernetesObjectReader(OperatorCatalog operators)
         var apiVersion = node["apiVersion"]?.Text ?? listVersion;
         var kind = node["kind"]?.Text ?? listKind;
 
+        if (!KubernetesKindCatalog.IsValidObjectHeader(apiVersion, kind))
+        {
+            if (node.Find("metadata", "name") is not null)
+            {
+                _gaps.Add(MalformedManifestDetector.CreateMissingHeaderGap(node));
+            }
+
+            return;
+        }
+
         // Helm test hooks are not installed with the chart.
-        if (
-            !KubernetesKindCatalog.IsValidObjectHeader(apiVersion, kind)
-            || node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true
-        )
+        if (node.Find("metadata", "annotations", "helm.sh/hook")?.Text?.StartsWith("test", StringComparison.Ordinal) == true)
         {
             return;
         }

@@ -18,15 +18,11 @@ internal static class MalformedManifestDetector
     }
 
     /// <summary>Returns a gap for a document that looks like a workload but lacks a valid apiVersion and kind, or null.</summary>
-    public static Gap? FindMissingHeaderGap(ManifestFile file)
-    {
-        if (file.Yaml.Documents.FirstOrDefault(IsWorkloadLike) is not { } document)
-        {
-            return null;
-        }
+    public static Gap? FindMissingHeaderGap(ManifestFile file) =>
+        file.Yaml.Documents.FirstOrDefault(IsWorkloadLike) is { } document ? CreateMissingHeaderGap(document) : null;
 
-        return new Gap(document.At, "Kubernetes: an object without a valid apiVersion and kind is not read", GapKind.Error);
-    }
+    public static Gap CreateMissingHeaderGap(YamlNode document) =>
+        new(document.At, "Kubernetes: an object without a valid apiVersion and kind is not read", GapKind.Error);
 
     private static bool IsWorkloadLike(YamlNode document)
     {

@@ -40,7 +40,11 @@ internal sealed record ProxyConfigSource(string FileName, string Text, SourcePos
 /// <param name="FileName">The path inside the container.</param>
 /// <param name="Text">The content of the file.</param>
 /// <param name="Origin">The position of the first line in the scanned files.</param>
-internal sealed record IncludedConfig(string FileName, string Text, SourcePosition Origin);
+internal sealed record IncludedConfig(string FileName, string Text, SourcePosition Origin)
+{
+    /// <summary>Gets the content without the byte order mark that a file keeps when it is copied into a ConfigMap.</summary>
+    public string Text { get; init; } = Text.TrimStart('\uFEFF');
+}
 
 internal sealed record ProxyRoutes(ImmutableArray<RouteDeclaration> Routes, ImmutableArray<Gap> Gaps)
 {

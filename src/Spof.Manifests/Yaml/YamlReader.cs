@@ -24,7 +24,8 @@ public static partial class YamlReader
     /// <summary>Parses text and charges the budget for expanded aliases. A document that exceeds it produces an error.</summary>
     internal static YamlFile Read(string path, string text, EvaluationBudget? budget)
     {
-        text = ReplacementTokens.ProtectFromYamlComments(text);
+        // Each document may start with a byte order mark, as in joined files. YamlDotNet would read it as part of a key.
+        text = ReplacementTokens.ProtectFromYamlComments(text.TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal));
         var file = ReadDocuments(path, text, budget);
         if (file.FirstFatalError is null)
         {

@@ -34,7 +34,7 @@ internal sealed class SettingsDraft
     public bool ReplacesFile { get; }
 
     public SpofSettings Settings =>
-        SettingsReader.Read(SettingsFile.GetDisplayPath(FilePath, _request.Folder), _text.TrimStart('\uFEFF'));
+        SettingsReader.Read(SettingsFile.GetDisplayPath(FilePath, _request.Folder), _text);
 
     /// <summary>Scans with the current text. Only the first scan reads the code.</summary>
     public async Task<Assessment> ScanAsync(ProgressLine? progress, CancellationToken cancellationToken)

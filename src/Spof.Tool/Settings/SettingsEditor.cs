@@ -38,7 +38,7 @@ internal static class SettingsEditor
     public static string AddBaselineSetting(string text)
     {
         const string Entry = "baseline: " + BaselineLoader.DefaultBaselineFile;
-        var settings = ParseSingleDocument("spof.yml", text.TrimStart('\uFEFF'));
+        var settings = ParseSingleDocument("spof.yml", text);
         var gate = settings?.Entries.FirstOrDefault(e => e.Key == "gate");
         if (gate is { Value.Entries: [var first, ..] } block && first.KeyPosition.Line > block.KeyPosition.Line)
         {
@@ -65,7 +65,7 @@ internal static class SettingsEditor
     }
 
     private static YamlEntry? FindSection(string text, string key) =>
-        ParseSingleDocument("spof.yml", text.TrimStart('\uFEFF'))?.Entries.Where(e => e.Key == key).ToList() is [var entry]
+        ParseSingleDocument("spof.yml", text)?.Entries.Where(e => e.Key == key).ToList() is [var entry]
             ? entry
             : null;
 

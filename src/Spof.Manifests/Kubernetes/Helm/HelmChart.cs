@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using Spof.Files;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
@@ -123,7 +124,7 @@ internal sealed class HelmChart
             return null;
         }
 
-        var text = new StreamReader(new MemoryStream(bytes)).ReadToEnd();
+        var text = RegularFile.ReadText(new MemoryStream(bytes));
         return new(path, text, () => text, _rendering.Budget);
     }
 

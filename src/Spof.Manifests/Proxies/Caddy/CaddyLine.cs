@@ -17,7 +17,7 @@ internal sealed record CaddyLine(string[] Words, bool IsBlockStart, bool IsBlock
         foreach (var line in text.Split('\n'))
         {
             number++;
-            var trimmed = line.Trim().TrimStart('\uFEFF');
+            var trimmed = line.Trim();
             var commentStart = trimmed.StartsWith('#') ? 0 : trimmed.IndexOf(" #", StringComparison.Ordinal);
             if (commentStart >= 0)
             {

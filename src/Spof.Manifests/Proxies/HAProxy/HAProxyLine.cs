@@ -36,6 +36,6 @@ internal sealed partial record HAProxyLine(string[] Words, SourcePosition At)
                 .Where(word => word.Length > 0),
         ];
 
-    [GeneratedRegex("""#.*|(?>"(?<text>[^"]*)"?|'(?<text>[^']*)'?|\\(?<text>.)|(?<text>[^\s\uFEFF#"'\\]+|\\))+""")]
+    [GeneratedRegex("""#.*|(?>"(?<text>[^"]*)"?|'(?<text>[^']*)'?|\\(?<text>.)|(?<text>[^\s#"'\\]+|\\))+""")]
     private static partial Regex WordOrCommentRegex();
 }

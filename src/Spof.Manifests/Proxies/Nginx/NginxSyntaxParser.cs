@@ -113,7 +113,7 @@ internal static class NginxSyntaxParser
                     var end = text.IndexOf('\n', _offset);
                     _offset = end < 0 ? text.Length : end;
                 }
-                else if (char.IsWhiteSpace(text[_offset]) || text[_offset] == '\uFEFF')
+                else if (char.IsWhiteSpace(text[_offset]))
                 {
                     Advance();
                 }
