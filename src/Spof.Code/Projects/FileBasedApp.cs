@@ -35,7 +35,7 @@ internal static class FileBasedApp
         var text = new StringBuilder(
             directives.Exists(d => d.Kind == "sdk") ? "<Project>" : "<Project Sdk=\"Microsoft.NET.Sdk\">"
         );
-        text.Append(DefaultPropertyGroupXml).Append(CreateItem("Compile", Exact.MSBuildEscaping.Escape(Path.GetFileName(path))));
+        text.Append(DefaultPropertyGroupXml).Append(CreateItem("Compile", MSBuildEscaping.Escape(Path.GetFileName(path))));
         var line = 1;
         foreach (var directive in directives.Where(d => d.Kind != Directive.Shebang))
         {

@@ -22,18 +22,22 @@ internal sealed class MSBuildGlob
     /// <summary>Whether the pattern contains no wildcard and so names a single file.</summary>
     public bool IsLiteral => _segments.Length == 0;
 
+    /// <summary>The last segment of the pattern, which may contain wildcards.</summary>
+    public string FileName => IsLiteral ? Path.GetFileName(Folder) : _segments[^1];
+
     /// <summary>Parses a pattern as written in a project file.</summary>
     /// <param name="directory">The folder that a relative pattern is resolved against.</param>
-    /// <param name="pattern">The pattern.</param>
+    /// <param name="pattern">The pattern. An escaped character, such as <c>%2A</c>, is not a wildcard.</param>
     public static MSBuildGlob Parse(string directory, string pattern)
     {
         var segments = ScanRoot.NormalizeSeparators(pattern.Trim()).Split(Path.DirectorySeparatorChar);
         var wildcardIndex = Array.FindIndex(segments, s => s.AsSpan().IndexOfAny('*', '?') >= 0);
         if (wildcardIndex < 0)
         {
-            return new(ScanRoot.Combine(directory, pattern.Trim()), []);
+            return new(ScanRoot.Combine(directory, MSBuildEscaping.Unescape(pattern.Trim())), []);
         }
 
+        segments = Array.ConvertAll(segments, MSBuildEscaping.Unescape);
         var prefix = string.Join(Path.DirectorySeparatorChar, segments.Take(wildcardIndex));
         var folder =
             wildcardIndex == 1 && prefix.Length == 0

@@ -41,12 +41,12 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             }
 
             var value = Evaluate(text[(i + 2)..end].Trim(), depth);
-            if (result.Length + value.Text.Length > ComposedValueLimits.MaxLength)
+            if (result.Length + value.Escaped.Length > ComposedValueLimits.MaxLength)
             {
                 return new ExpandedText("", UnsupportedExpression: text);
             }
 
-            result.Append(value.Text);
+            result.Append(value.Escaped);
             unsupportedExpression ??= value.UnsupportedExpression;
             i = end;
         }
@@ -98,7 +98,7 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
             dotIndex = closeIndex + 1;
         }
 
-        return new ExpandedText(value);
+        return ExpandedText.FromLiteral(value);
     }
 
     private static string? EvaluateStringMethod(string value, string method, string[] arguments) =>
@@ -135,8 +135,14 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
 
         var typeName = expression[1..separatorIndex];
         var methodName = expression[(separatorIndex + 3)..open].Trim();
-        var result = InvokeStaticFunction(typeName + "." + methodName, arguments);
-        return result is null ? new ExpandedText("", UnsupportedExpression: expression) : new ExpandedText(result);
+        var function = typeName + "." + methodName;
+        if (function.Equals("MSBuild.Unescape", StringComparison.OrdinalIgnoreCase) && arguments is [var unescaped])
+        {
+            return new ExpandedText(unescaped);
+        }
+
+        var result = InvokeStaticFunction(function, arguments);
+        return result is null ? new ExpandedText("", UnsupportedExpression: expression) : ExpandedText.FromLiteral(result);
     }
 
     private string? InvokeStaticFunction(string function, string[] arguments) =>
@@ -154,6 +160,7 @@ internal sealed class MSBuildPropertyExpander(MSBuildPropertyTable properties, S
                 Path.Combine([.. arguments.Select(ScanRoot.NormalizeSeparators)])
             ) + Path.DirectorySeparatorChar,
             ("MSBUILD.ENSURETRAILINGSLASH", [var path]) => EnsureTrailingSlash(path),
+            ("MSBUILD.ESCAPE", [var value]) => value,
             ("MSBUILD.VALUEORDEFAULT", [var value, var fallback]) => value.Length > 0 ? value : fallback,
             ("MSBUILD.ISTARGETFRAMEWORKCOMPATIBLE", [var target, var candidate]) => IsTargetFrameworkCompatible(target, candidate)
                 ?.ToString(),

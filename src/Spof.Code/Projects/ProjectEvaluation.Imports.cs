@@ -47,7 +47,7 @@ internal sealed partial class ProjectEvaluation
         }
 
         var path = Expander.Expand(unexpandedPath);
-        if (conditionResult is null || !path.IsFullyExpanded || path.Text.AsSpan().IndexOfAny('*', '?') >= 0)
+        if (conditionResult is null || !path.IsFullyExpanded || path.Escaped.AsSpan().IndexOfAny('*', '?') >= 0)
         {
             ReportGap(import, file, $"Import '{TruncateAndRedact(unexpandedPath)}' cannot be evaluated and is not read.");
             return;

@@ -15,7 +15,27 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
     /// Returns the entries of a semicolon-separated attribute. If the attribute references other items or cannot be
     /// evaluated, reports a gap and returns no entries.
     /// </summary>
-    public IEnumerable<string> ReadListAttribute(UnevaluatedProjectItem item, string attribute)
+    public IEnumerable<string> ReadListAttribute(UnevaluatedProjectItem item, string attribute) =>
+        ReadEscapedEntries(item, attribute).Select(MSBuildEscaping.Unescape);
+
+    /// <summary>Returns the entries of an attribute as paths that may contain wildcards.</summary>
+    public IEnumerable<MSBuildGlob> ReadPatterns(UnevaluatedProjectItem item, string attribute) =>
+        ReadEscapedEntries(item, attribute).Select(entry => MSBuildGlob.Parse(evaluation.Directory, entry));
+
+    /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
+    public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>
+        item.Element.GetItemMetadata(name) is { } unexpandedValue
+        && evaluation.Expander.Expand(unexpandedValue.Trim()) is { IsFullyExpanded: true, Text.Length: > 0 } value
+            ? value.Text
+            : null;
+
+    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread)
+    {
+        var position = root.CreatePosition(item.File, SafeXml.GetLineNumber(item.Element), SafeXml.GetColumnNumber(item.Element));
+        gaps.Add(new Gap(position, reason, kind) { Subject = GapSubject.ProjectStatement });
+    }
+
+    private IEnumerable<string> ReadEscapedEntries(UnevaluatedProjectItem item, string attribute)
     {
         if (item.Element.GetAttributeValue(attribute) is not { Length: > 0 } unexpandedValue)
         {
@@ -23,7 +43,7 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
         }
 
         var list = evaluation.Expander.Expand(unexpandedValue);
-        if (!list.IsFullyExpanded || list.Text.Contains("@(", StringComparison.Ordinal))
+        if (!list.IsFullyExpanded || list.Escaped.Contains("@(", StringComparison.Ordinal))
         {
             ReportGap(
                 item,
@@ -32,7 +52,7 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
             yield break;
         }
 
-        foreach (var name in list.Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+        foreach (var name in list.SplitEscaped())
         {
             if (_entryCount == MaxEntries)
             {
@@ -48,18 +68,5 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
             _entryCount++;
             yield return name;
         }
-    }
-
-    /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
-    public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>
-        item.Element.GetItemMetadata(name) is { } unexpandedValue
-        && evaluation.Expander.Expand(unexpandedValue.Trim()) is { IsFullyExpanded: true, Text.Length: > 0 } value
-            ? value.Text
-            : null;
-
-    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread)
-    {
-        var position = root.CreatePosition(item.File, SafeXml.GetLineNumber(item.Element), SafeXml.GetColumnNumber(item.Element));
-        gaps.Add(new Gap(position, reason, kind) { Subject = GapSubject.ProjectStatement });
     }
 }

@@ -184,7 +184,7 @@ internal sealed class ProjectItems
                 break;
             case "PROTOBUF"
                 when item.Element.GetAttributeValue("Include") is not null
-                    && !_itemReader.ReadListAttribute(item, "Include").All(HasGeneratedSources):
+                    && !_itemReader.ReadPatterns(item, "Include").All(HasGeneratedSources):
                 _itemReader.ReportGap(
                     item,
                     "Code that the build generates from .proto files is not read, so gRPC calls are matched by name.",
@@ -204,12 +204,11 @@ internal sealed class ProjectItems
     }
 
     /// <summary>Returns true if a previous build generated a source for every file that matches the pattern.</summary>
-    private bool HasGeneratedSources(string include)
+    private bool HasGeneratedSources(MSBuildGlob pattern)
     {
-        var pattern = MSBuildGlob.Parse(_evaluation.Directory, include);
         if (pattern.IsLiteral || !_root.Contains(pattern.Folder))
         {
-            return _buildOutput.HasSourceGeneratedFrom(include);
+            return _buildOutput.HasSourceGeneratedFrom(pattern.FileName);
         }
 
         string[] files =
@@ -238,9 +237,9 @@ internal sealed class ProjectItems
 
     private void ApplyProjectReference(UnevaluatedProjectItem item)
     {
-        foreach (var path in _itemReader.ReadListAttribute(item, "Remove"))
+        foreach (var remove in _itemReader.ReadPatterns(item, "Remove"))
         {
-            _projectReferences.Remove(ScanRoot.Combine(_evaluation.Directory, path));
+            _projectReferences.RemoveWhere(remove.Matches);
         }
 
         // Analyzers and references that only define the build order are not part of the program.
@@ -252,12 +251,11 @@ internal sealed class ProjectItems
             return;
         }
 
-        foreach (var text in _itemReader.ReadListAttribute(item, "Include"))
+        foreach (var pattern in _itemReader.ReadPatterns(item, "Include"))
         {
-            var path = ScanRoot.Combine(_evaluation.Directory, text);
-            if (text.AsSpan().IndexOfAny('*', '?') >= 0)
+            var path = pattern.Folder;
+            if (!pattern.IsLiteral)
             {
-                var pattern = MSBuildGlob.Parse(_evaluation.Directory, text);
                 if (_root.Contains(pattern.Folder))
                 {
                     var projectFiles = new FolderWalker(_root, _gaps) { ShouldSkipFolder = _isExcluded }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Xml;
 using System.Xml.Linq;
 
@@ -8,6 +9,9 @@ internal static class SafeXml
 {
     /// <summary>The maximum document size. The largest known project files are less than a tenth of this size.</summary>
     public const int MaxCharacters = 8_000_000;
+
+    // .NET knows an encoding such as Windows-1252, which a file may declare, only through this provider.
+    static SafeXml() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
     /// <summary>Loads an XML file and keeps the line numbers of its elements.</summary>
     /// <exception cref="XmlException">The text is not well-formed, too large, or declares a document type.</exception>

@@ -32,7 +32,7 @@ internal sealed class SourceFileCollector(
 
         string[] outputFolders = [Path.Join(evaluation.Directory, "bin"), Path.Join(evaluation.Directory, "obj")];
         var excludes = properties["DefaultItemExcludes"]
-            .Text.Split(';', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .SplitEscaped()
             .Select(p => MSBuildGlob.Parse(evaluation.Directory, p))
             .ToArray();
         var walker = new FolderWalker(root, gaps)
@@ -63,19 +63,14 @@ internal sealed class SourceFileCollector(
     /// <summary>Applies the <c>Remove</c>, <c>Include</c> and <c>Exclude</c> attributes of a <c>Compile</c> item.</summary>
     public void ApplyCompileItem(UnevaluatedProjectItem item)
     {
-        foreach (var pattern in itemReader.ReadListAttribute(item, "Remove"))
+        foreach (var remove in itemReader.ReadPatterns(item, "Remove"))
         {
-            var remove = MSBuildGlob.Parse(evaluation.Directory, pattern);
             _paths.RemoveWhere(remove.Matches);
         }
 
-        var excludes = itemReader
-            .ReadListAttribute(item, "Exclude")
-            .Select(p => MSBuildGlob.Parse(evaluation.Directory, p))
-            .ToArray();
-        foreach (var include in itemReader.ReadListAttribute(item, "Include"))
+        var excludes = itemReader.ReadPatterns(item, "Exclude").ToArray();
+        foreach (var pattern in itemReader.ReadPatterns(item, "Include"))
         {
-            var pattern = MSBuildGlob.Parse(evaluation.Directory, include);
             if (pattern.IsLiteral && excludes.Any(e => e.Matches(pattern.Folder)))
             {
                 continue;
@@ -85,7 +80,7 @@ internal sealed class SourceFileCollector(
             {
                 itemReader.ReportGap(
                     item,
-                    $"Compile item '{Path.GetFileName(ScanRoot.NormalizeSeparators(include))}' is outside the scanned root; not followed."
+                    $"Compile item '{pattern.FileName}' is outside the scanned root; not followed."
                 );
             }
             else if (pattern.IsLiteral)

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
+using Spof.Files;
 using Spof.Manifests.Aspire.CSharp;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
@@ -103,7 +104,9 @@ internal sealed partial class AppHost
     }
 
     private static string? GetItemMetadata(XElement item, string name) =>
-        item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value;
+        (item.Attribute(name)?.Value ?? item.Element(item.Name.Namespace + name)?.Value) is { } value
+            ? MSBuildEscaping.Unescape(value)
+            : null;
 
     private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> GetProjectReferences(ManifestFile? project) =>
         GetElements(project, "ProjectReference").Select(item => ReadProjectReference(item, project!));
