@@ -13,6 +13,7 @@ internal sealed class ScanRoot
         OperatingSystem.IsWindows() || OperatingSystem.IsMacOS() ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
 
     private readonly ConcurrentDictionary<string, string?> _realPathsByDirectory = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, ILookup<string, string>> _namesByFolder = new(StringComparer.Ordinal);
     private readonly string _realPath;
     private readonly string _realFolder;
 
@@ -88,7 +89,43 @@ internal sealed class ScanRoot
     public string GetTargetPath(string? path) =>
         path is null ? Folder : System.IO.Path.TrimEndingDirectorySeparator(System.IO.Path.GetFullPath(path, Folder));
 
-    /// <summary>Returns the nearest file with this name in the folder or an ancestor within the root, or null.</summary>
+    /// <summary>
+    /// Returns the existing path under the root that differs only in case. Returns the path itself if it exists, or if there
+    /// is no single match.
+    /// </summary>
+    public string MatchCase(string fullPath)
+    {
+        if (System.IO.Path.Exists(fullPath) || !IsSameOrUnder(Path, fullPath))
+        {
+            return fullPath;
+        }
+
+        var existing = Path;
+        foreach (var name in fullPath[Path.Length..].Split(System.IO.Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
+        {
+            existing = System.IO.Path.Join(existing, PathCase.Match(_namesByFolder.GetOrAdd(existing, ListNames), name));
+            if (!System.IO.Path.Exists(existing))
+            {
+                return fullPath;
+            }
+        }
+
+        return existing;
+    }
+
+    /// <summary>Applies <see cref="MatchCase(string)"/> to a reference, and adds a note at its position if the case differs.</summary>
+    public string MatchCase(string fullPath, SourcePosition at, ICollection<Gap> gaps)
+    {
+        var existing = MatchCase(fullPath);
+        if (existing != fullPath)
+        {
+            gaps.Add(PathCase.CreateNote(at, GetRelativePath(existing)));
+        }
+
+        return existing;
+    }
+
+    /// <summary>Returns the nearest file with this name, in any case, in the folder or an ancestor within the root, or null.</summary>
     public string? FindFileAbove(string file, string folder)
     {
         for (
@@ -97,7 +134,7 @@ internal sealed class ScanRoot
             current = System.IO.Path.GetDirectoryName(current)
         )
         {
-            if (System.IO.Path.Join(current, file) is var path && File.Exists(path))
+            if (MatchCase(System.IO.Path.Join(current, file)) is var path && File.Exists(path))
             {
                 return path;
             }
@@ -134,6 +171,13 @@ internal sealed class ScanRoot
         var basePath = IsSameOrUnder(_realFolder, realPath) ? _realFolder : _realPath;
         return realPath[basePath.Length..].Split(System.IO.Path.DirectorySeparatorChar);
     }
+
+    private ILookup<string, string> ListNames(string folder) =>
+        PathCase.CreateIndex(
+            Directory.Exists(folder) && Contains(folder)
+                ? new DirectoryInfo(folder).EnumerateFileSystemInfos("*", new EnumerationOptions { AttributesToSkip = 0 }).Select(entry => entry.Name)
+                : []
+        );
 
     private string? ResolveLinks(string fullPath)
     {

@@ -140,7 +140,7 @@ internal sealed class ProjectDiscovery(ScanRoot root, Func<string, bool> isExclu
     {
         var (solution, projects) = await SolutionReader.ReadAsync(root, path, _gaps, cancellationToken);
         _solutions.Add(solution);
-        foreach (var project in projects)
+        foreach (var project in projects.Select(listed => root.MatchCase(listed, root.CreatePosition(path), _gaps)))
         {
             if (!isExcluded(project))
             {

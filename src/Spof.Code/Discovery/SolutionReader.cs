@@ -100,7 +100,7 @@ internal static class SolutionReader
             throw new InvalidDataException("it lists no solution or no projects");
         }
 
-        var solution = ScanRoot.Combine(Path.GetDirectoryName(path)!, target.GetString()!);
+        var solution = root.MatchCase(ScanRoot.Combine(Path.GetDirectoryName(path)!, target.GetString()!));
         if (root.Contains(solution) && !File.Exists(solution))
         {
             gaps.Add(

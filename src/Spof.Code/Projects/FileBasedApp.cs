@@ -83,7 +83,7 @@ internal static class FileBasedApp
     /// </summary>
     private static string FindProject(ScanRoot root, string specifiedPath, string folder)
     {
-        var path = ScanRoot.Combine(folder, specifiedPath);
+        var path = root.MatchCase(ScanRoot.Combine(folder, specifiedPath));
         if (!root.Contains(path) || !Directory.Exists(path))
         {
             return specifiedPath;

@@ -192,7 +192,7 @@ internal ref struct MSBuildConditionEvaluator
         }
 
         var path = ScanRoot.Combine(_directory, argument.Text);
-        return _root.Contains(path) ? Path.Exists(path) : null;
+        return _root.Contains(path) ? Path.Exists(_root.MatchCase(path)) : null;
     }
 
     /// <summary>

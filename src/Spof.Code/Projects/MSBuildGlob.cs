@@ -46,11 +46,14 @@ internal sealed class MSBuildGlob
         return new(Path.TrimEndingDirectorySeparator(folder), segments[wildcardIndex..]);
     }
 
+    /// <summary>Returns the same pattern with another <see cref="Folder"/>.</summary>
+    public MSBuildGlob WithFolder(string folder) => new(folder, _segments);
+
     public bool Matches(string fullPath)
     {
         if (IsLiteral)
         {
-            return ScanRoot.PathComparer.Equals(Folder, fullPath);
+            return Folder.Equals(fullPath, StringComparison.OrdinalIgnoreCase);
         }
 
         return fullPath.Length > Folder.Length + 1

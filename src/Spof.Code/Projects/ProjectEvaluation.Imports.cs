@@ -58,7 +58,9 @@ internal sealed partial class ProjectEvaluation
             return;
         }
 
-        ImportFile(ScanRoot.Combine(Path.GetDirectoryName(file)!, path.Text), import, file, conditions, depth + 1);
+        var position = _root.CreatePosition(file, SafeXml.GetLineNumber(import), SafeXml.GetColumnNumber(import));
+        var imported = _root.MatchCase(ScanRoot.Combine(Path.GetDirectoryName(file)!, path.Text), position, _gaps);
+        ImportFile(imported, import, file, conditions, depth + 1);
         SetCurrentFile(file);
     }
 

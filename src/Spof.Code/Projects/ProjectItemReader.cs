@@ -22,6 +22,10 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
     public IEnumerable<MSBuildGlob> ReadPatterns(UnevaluatedProjectItem item, string attribute) =>
         ReadEscapedEntries(item, attribute).Select(entry => MSBuildGlob.Parse(evaluation.Directory, entry));
 
+    /// <summary>Returns the patterns that an item includes, with the case of the existing files and folders.</summary>
+    public IEnumerable<MSBuildGlob> ReadIncludes(UnevaluatedProjectItem item) =>
+        ReadPatterns(item, "Include").Select(pattern => pattern.WithFolder(root.MatchCase(pattern.Folder, GetPosition(item), gaps)));
+
     /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
     public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>
         item.Element.GetItemMetadata(name) is { } unexpandedValue
@@ -29,11 +33,11 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
             ? value.Text
             : null;
 
-    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread)
-    {
-        var position = root.CreatePosition(item.File, SafeXml.GetLineNumber(item.Element), SafeXml.GetColumnNumber(item.Element));
-        gaps.Add(new Gap(position, reason, kind) { Subject = GapSubject.ProjectStatement });
-    }
+    public void ReportGap(UnevaluatedProjectItem item, string reason, GapKind kind = GapKind.Unread) =>
+        gaps.Add(new Gap(GetPosition(item), reason, kind) { Subject = GapSubject.ProjectStatement });
+
+    private SourcePosition GetPosition(UnevaluatedProjectItem item) =>
+        root.CreatePosition(item.File, SafeXml.GetLineNumber(item.Element), SafeXml.GetColumnNumber(item.Element));
 
     private IEnumerable<string> ReadEscapedEntries(UnevaluatedProjectItem item, string attribute)
     {

@@ -184,7 +184,7 @@ internal sealed class ProjectItems
                 break;
             case "PROTOBUF"
                 when item.Element.GetAttributeValue("Include") is not null
-                    && !_itemReader.ReadPatterns(item, "Include").All(HasGeneratedSources):
+                    && !_itemReader.ReadIncludes(item).All(HasGeneratedSources):
                 _itemReader.ReportGap(
                     item,
                     "Code that the build generates from .proto files is not read, so gRPC calls are matched by name.",
@@ -251,7 +251,7 @@ internal sealed class ProjectItems
             return;
         }
 
-        foreach (var pattern in _itemReader.ReadPatterns(item, "Include"))
+        foreach (var pattern in _itemReader.ReadIncludes(item))
         {
             var path = pattern.Folder;
             if (!pattern.IsLiteral)
@@ -326,7 +326,7 @@ internal sealed class ProjectItems
     {
         if (_itemReader.GetMetadataValue(item, "HintPath") is { Length: > 0 } hint)
         {
-            var path = ScanRoot.Combine(_evaluation.Directory, hint);
+            var path = _root.MatchCase(ScanRoot.Combine(_evaluation.Directory, hint));
             if (_root.Contains(path) && File.Exists(path))
             {
                 _assemblies.Add(path);
@@ -337,7 +337,7 @@ internal sealed class ProjectItems
     /// <summary>Adds the packages from the <c>packages.config</c> file of a non-SDK-style project.</summary>
     private void AddLegacyPackages()
     {
-        var path = Path.Join(_evaluation.Directory, "packages.config");
+        var path = _root.MatchCase(Path.Join(_evaluation.Directory, "packages.config"));
         if (_evaluation.Sdks.Count > 0 || !File.Exists(path) || !_root.Contains(path))
         {
             return;

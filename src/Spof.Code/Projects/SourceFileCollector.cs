@@ -69,7 +69,7 @@ internal sealed class SourceFileCollector(
         }
 
         var excludes = itemReader.ReadPatterns(item, "Exclude").ToArray();
-        foreach (var pattern in itemReader.ReadPatterns(item, "Include"))
+        foreach (var pattern in itemReader.ReadIncludes(item))
         {
             if (pattern.IsLiteral && excludes.Any(e => e.Matches(pattern.Folder)))
             {

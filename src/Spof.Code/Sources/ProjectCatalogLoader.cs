@@ -65,7 +65,7 @@ internal sealed class ProjectCatalogLoader(ScanRoot root, Func<string, bool> isE
     {
         for (var folder = projectFolder; folder is not null && root.Contains(folder); folder = Path.GetDirectoryName(folder))
         {
-            var path = Path.Combine(folder, ParsedCatalog.FileName);
+            var path = root.MatchCase(Path.Combine(folder, ParsedCatalog.FileName));
             if (File.Exists(path))
             {
                 yield return path;

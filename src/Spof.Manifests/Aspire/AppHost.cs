@@ -108,13 +108,13 @@ internal sealed partial class AppHost
             ? MSBuildEscaping.Unescape(value)
             : null;
 
-    private static IEnumerable<(string Path, string TypeName, bool IsLibrary)> GetProjectReferences(ManifestFile? project) =>
+    private IEnumerable<(string Path, string TypeName, bool IsLibrary)> GetProjectReferences(ManifestFile? project) =>
         GetElements(project, "ProjectReference").Select(item => ReadProjectReference(item, project!));
 
-    private static (string Path, string TypeName, bool IsLibrary) ReadProjectReference(XElement item, ManifestFile project)
+    private (string Path, string TypeName, bool IsLibrary) ReadProjectReference(XElement item, ManifestFile project)
     {
         var include = (GetItemMetadata(item, "Include") ?? "").Replace('\\', '/');
-        var path = RepositoryPath.Resolve(project.Folder, include);
+        var path = _files.Resolve(project.Folder, include);
         if (path is null)
         {
             var projectDepth = RepositoryPath.GetAncestorFolders(project.Path).Count() - 1;
@@ -146,7 +146,7 @@ internal sealed partial class AppHost
             .Concat([RepositoryPath.Join(folder, "obj"), RepositoryPath.Join(folder, "bin")])
             .ToHashSet();
         var linked = GetElements(_files.Open(project), "Compile")
-            .Select(item => RepositoryPath.Resolve(folder, GetItemMetadata(item, "Include") ?? "/"))
+            .Select(item => _files.Resolve(folder, GetItemMetadata(item, "Include") ?? "/"))
             .OfType<string>()
             .SelectMany(path => _files.GetPathsWithPrefix(path.Split('*')[0]));
         return filesInFolder

@@ -186,7 +186,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     /// Resolves a path in the AppHost against the scanned root. Returns null if it is unknown or outside the root.
     /// </summary>
     public string? ResolvePath(Value path) =>
-        path is { Unknown: null, Text: { } text } ? RepositoryPath.Resolve(Host.Folder, text) : null;
+        path is { Unknown: null, Text: { } text } ? Evaluation.Files.Resolve(Host.Folder, text, path.At) : null;
 
     /// <summary>Adds the resource for an <c>Add…</c> call. Returns null for an unknown method without a name argument.</summary>
     public AppResource? AddResource(InterpretedCall call)

@@ -15,7 +15,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
     private readonly YamlNode? _root = file.Yaml.Documents.FirstOrDefault();
 
     /// <summary>Gets the folder of the infrastructure templates, or null if it is outside the scanned tree.</summary>
-    public string? InfrastructureFolder => RepositoryPath.Resolve(file.Folder, _root?.Find("infra", "path")?.Text ?? "infra");
+    public string? InfrastructureFolder => scanContext.Files.Resolve(file.Folder, _root?.Find("infra", "path")?.Text ?? "infra");
 
     private IReadOnlyList<YamlEntry> Services => _root?["services"]?.Entries ?? [];
 
@@ -165,7 +165,7 @@ internal sealed partial class AzureDeveloperProject(ManifestFile file, ManifestS
     /// <summary>Returns the project file of a service, or its folder if the service is not a .NET project.</summary>
     private string? GetProjectPath(YamlEntry service)
     {
-        var path = RepositoryPath.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
+        var path = scanContext.Files.Resolve(file.Folder, service.Value["project"]?.Text ?? "/");
         return AppHost.FindProjectAt(path, scanContext.Files) ?? path;
     }
 

@@ -157,7 +157,7 @@ internal sealed partial class CloudContainerMapper(
         var (code, handler) = (owner.GetAttribute(container, "code"), owner.GetAttribute(container, "handler"));
         var location = code.At ?? handler.At ?? owner.Resource.At;
         var path = code is { Unknown: null, Text: { } relativePath }
-            ? RepositoryPath.Resolve(RepositoryPath.GetFolder(location.Path), relativePath)
+            ? evaluation.Files.Resolve(RepositoryPath.GetFolder(location.Path), relativePath)
             : null;
         var assembly =
             handler.Unknown is null && !SymbolicValueTable.ContainsPlaceholder(handler.Text)

@@ -26,7 +26,7 @@ internal static class ComposeBuildReader
             return ReportUnknownBuild("the build context is not part of this repository");
         }
 
-        if (ComposeContext.ResolvePath(contextNode ?? build, folder.Text) is not { } contextFolder)
+        if (context.ResolvePath(contextNode ?? build, folder.Text) is not { } contextFolder)
         {
             return ReportUnknownBuild("the build context is outside the scanned folder");
         }
@@ -45,7 +45,7 @@ internal static class ComposeBuildReader
             return ReportUnknownBuild(name.UnknownReason!);
         }
 
-        if (RepositoryPath.Resolve(contextFolder, name.Text) is not { } path)
+        if (context.ScanContext.Files.Resolve(contextFolder, name.Text, build["dockerfile"]?.At) is not { } path)
         {
             return ReportUnknownBuild("the Dockerfile is outside the scanned folder");
         }

@@ -114,7 +114,7 @@ internal sealed class ComposeCommandIndex
             argument.StartsWith('$') && argument.IndexOf('/', StringComparison.Ordinal) is > 0 and var slash
                 ? argument[(slash + 1)..]
                 : argument;
-        return new[] { RepositoryPath.Resolve(folder, path), RepositoryPath.Resolve("", path) }.FirstOrDefault(p =>
+        return new[] { files.Resolve(folder, path), files.Resolve("", path) }.FirstOrDefault(p =>
             p is not null && files.Contains(p)
         );
     }

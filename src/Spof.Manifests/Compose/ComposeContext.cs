@@ -34,8 +34,8 @@ internal sealed class ComposeContext(ComposeGroup group, string project, Manifes
     /// <summary>
     /// Resolves a path written in the node's file to a path relative to the scanned root. Returns null if it is outside the root.
     /// </summary>
-    public static string? ResolvePath(YamlNode node, string text) =>
-        RepositoryPath.Resolve(RepositoryPath.GetFolder(node.At.Path), text);
+    public string? ResolvePath(YamlNode node, string text) =>
+        ScanContext.Files.Resolve(RepositoryPath.GetFolder(node.At.Path), text, node.At);
 
     /// <summary>Reports a gap unless one with the same reason was already reported, for example for another service.</summary>
     public void ReportGapOnce(SourcePosition at, string reason)

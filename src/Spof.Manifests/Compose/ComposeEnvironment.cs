@@ -83,7 +83,7 @@ internal sealed class ComposeEnvironment
             return;
         }
 
-        if (ComposeContext.ResolvePath(pathNode, expandedPath.Text) is not { } path)
+        if (context.ResolvePath(pathNode, expandedPath.Text) is not { } path)
         {
             context.ReportGap(node.At, "env file is outside the scanned folder");
             return;

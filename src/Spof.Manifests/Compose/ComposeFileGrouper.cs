@@ -200,7 +200,7 @@ internal sealed class ComposeFileGrouper(ManifestScanContext scanContext, IReadO
         }
 
         var paths = text.Split([':', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(p => RepositoryPath.Resolve(folder, p))
+            .Select(p => scanContext.Files.Resolve(folder, p))
             .ToList();
         return paths.TrueForAll(p => p is not null && scanContext.Files.Contains(p)) ? [.. paths.OfType<string>()] : [];
     }

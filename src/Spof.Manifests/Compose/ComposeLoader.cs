@@ -130,7 +130,7 @@ internal sealed class ComposeLoader(ManifestScanContext scanContext, ComposeVari
         var includedFolder = RepositoryPath.GetFolder(paths[0]);
         if (
             include["project_directory"] is { } directory
-            && RepositoryPath.Resolve(folder, Expand(directory).Text) != includedFolder
+            && scanContext.Files.Resolve(folder, Expand(directory).Text) != includedFolder
         )
         {
             reportGap(
@@ -222,7 +222,7 @@ internal sealed class ComposeLoader(ManifestScanContext scanContext, ComposeVari
         {
             reportGap(new Gap(node.At, $"Compose: {description} is unknown: {text.UnknownReason}"));
         }
-        else if (RepositoryPath.Resolve(folder, text.Text) is not { } path)
+        else if (scanContext.Files.Resolve(folder, text.Text, node.At) is not { } path)
         {
             reportGap(new Gap(node.At, $"Compose: {description} is outside the scanned folder"));
         }

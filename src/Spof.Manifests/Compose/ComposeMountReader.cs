@@ -1,3 +1,5 @@
+using Spof.Manifests.Containers;
+
 namespace Spof.Manifests.Compose;
 
 /// <summary>Reads the volumes, tmpfs mounts, configs and secrets of a service. The last mount of a path wins.</summary>
@@ -122,7 +124,12 @@ internal sealed class ComposeMountReader(ComposeContext context)
 
     private void AddBindMount(YamlNode node, string source, string target, bool isReadOnly)
     {
-        var path = source.Contains('$') ? null : ComposeContext.ResolvePath(node, source);
+        // Docker creates a missing folder, so a writable "./data" does not mean the source folder "Data".
+        var mayBeCreated = !isReadOnly && !Path.HasExtension(source);
+        var path =
+            source.Contains('$') ? null
+            : mayBeCreated ? RepositoryPath.Resolve(RepositoryPath.GetFolder(node.At.Path), source)
+            : context.ResolvePath(node, source);
         var isConfiguration = isReadOnly || IsConfigurationSource(source, path);
         AddMount(node, target, path, isConfiguration ? VolumeKind.Configuration : VolumeKind.Host, source);
     }
@@ -161,7 +168,7 @@ internal sealed class ComposeMountReader(ComposeContext context)
         }
 
         var definition = context.Root.Find(section, name);
-        var file = definition?["file"] is { } path ? ComposeContext.ResolvePath(path, context.Expand(path).Text) : null;
+        var file = definition?["file"] is { } path ? context.ResolvePath(path, context.Expand(path).Text) : null;
         var volume = new VolumeDeclaration(
             name,
             VolumeKind.Configuration,

@@ -76,7 +76,7 @@ internal sealed class ContainerFiles(ScannedFiles scanned)
     {
         foreach (var source in copy.Sources)
         {
-            if (RepositoryPath.Resolve(buildContext, source.TrimStart('/')) is not { } path || path.Contains('$'))
+            if (scanned.Resolve(buildContext, source.TrimStart('/'), copy.At) is not { } path || path.Contains('$'))
             {
                 continue;
             }

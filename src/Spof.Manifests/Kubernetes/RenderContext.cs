@@ -53,7 +53,7 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
     /// <summary>Opens a file that a manifest references by a path relative to a folder, and records it as an input.</summary>
     /// <exception cref="EvaluationException">The file is not among the scanned files.</exception>
     public ManifestFile Open(string folder, Value relative) =>
-        Open(RepositoryPath.Resolve(folder, relative.Text ?? ""))
+        Open(Files.Resolve(folder, relative.Text ?? "", relative.At))
         ?? throw new EvaluationException(
             $"{DescribeFileReference(folder, relative.Text ?? "")} is not in the scanned files",
             relative.At
@@ -125,7 +125,7 @@ internal sealed class RenderContext(ManifestScanContext scanContext, string form
         var isMissingSecret = paths.ToLookup(path =>
             path is { At: not null, Text: { } text }
             && SecretFiles.HasConventionalName(text)
-            && !Files.Contains(RepositoryPath.Resolve(folder, text) ?? "")
+            && !Files.Contains(Files.Resolve(folder, text) ?? "")
         );
         Gaps.AddRange(isMissingSecret[true].Select(path => Helm.HelmValues.CreateMissingSecretsGap(path.At!)));
         var files = isMissingSecret[false].Select(path => Open(folder, path)).ToList();

@@ -123,7 +123,7 @@ internal sealed partial class AzurePipelineReader(PipelineRun run, ManifestFile 
         var path = reference switch
         {
             [['/', .. var fromRoot]] => fromRoot,
-            [var relative] => RepositoryPath.Resolve(RepositoryPath.GetFolder(call["template"]!.At.Path), relative),
+            [var relative] => run.Files.Resolve(RepositoryPath.GetFolder(call["template"]!.At.Path), relative),
             [var own, "self"] => run.FindPath("", own.TrimStart('/')),
             _ => null,
         };

@@ -32,7 +32,7 @@ internal sealed class PipelinePaths(ScannedFiles files)
     /// </summary>
     public string? Find(string folder, string path)
     {
-        var combined = Combine(folder, path);
+        var combined = files.MatchCase(Combine(folder, path));
         if (combined.Length == 0 || files.Contains(combined) || files.GetPathsInFolder(combined).Any())
         {
             return combined;

@@ -22,7 +22,7 @@ internal sealed record DeploymentModels(
     /// Returns true for the path of a catalog that applies to the manifests. Catalogs of tests and examples do not.
     /// </summary>
     public static bool IsCatalogFile(string path) =>
-        RepositoryPath.GetFileName(path) == CatalogFormat.FileName
+        RepositoryPath.GetFileName(path).Equals(CatalogFormat.FileName, StringComparison.OrdinalIgnoreCase)
         && NonProductFolders.GetPurpose(path) is not (FolderPurpose.Example or FolderPurpose.Test);
 
     /// <summary>Reads the catalogs of the scanned tree, outermost first, and then the other ones.</summary>

@@ -16,7 +16,7 @@ internal sealed class ScannedFiles
     private readonly HashSet<string> _pathSet;
     private readonly Dictionary<string, ManifestFile?> _opened = new(StringComparer.Ordinal);
     private readonly HashSet<string> _pathsAddedToBudget = new(StringComparer.Ordinal);
-    private readonly List<Gap> _gaps = [];
+    private readonly HashSet<Gap> _gaps = [];
     private readonly Dictionary<string, Suppression[]> _suppressions = new(StringComparer.Ordinal);
 
     public ScannedFiles(string root, IReadOnlyList<string> paths, long maxFileSize)
@@ -38,13 +38,41 @@ internal sealed class ScannedFiles
     /// <summary>Gets the work budget of the scan, which grows with each file that is opened.</summary>
     public ManifestBudget Budget { get; init; } = new(new());
 
-    /// <summary>Gets a gap for each file that could not be opened so far.</summary>
+    /// <summary>Gets a gap for each file that could not be opened so far, and a note for each reference whose case differs.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
+
+    private ILookup<string, string> CaseIndex =>
+        field ??= PathCase.CreateIndex(Paths.Concat(FolderLinks.Keys).SelectMany(path => RepositoryPath.GetAncestorFolders(path).Append(path)));
 
     /// <summary>Returns the suppressions in a file, or none if the file has not been opened.</summary>
     public Suppression[] GetSuppressions(string path) => _suppressions.GetValueOrDefault(path, []);
 
     public bool Contains(string path) => _pathSet.Contains(path);
+
+    /// <summary>
+    /// Resolves a reference to a file or folder like <see cref="RepositoryPath.Resolve"/>, with the case of the scanned path.
+    /// </summary>
+    /// <param name="folder">The folder that the reference is relative to.</param>
+    /// <param name="reference">The path as written.</param>
+    /// <param name="at">The position of the reference, which gets a note if the case differs; null for no note.</param>
+    public string? Resolve(string folder, string reference, SourcePosition? at = null)
+    {
+        if (RepositoryPath.Resolve(folder, reference) is not { } written)
+        {
+            return null;
+        }
+
+        var existing = MatchCase(written);
+        if (existing != written && at is not null)
+        {
+            _gaps.Add(PathCase.CreateNote(new(at.Path, at.Line), existing));
+        }
+
+        return existing;
+    }
+
+    /// <summary>Returns the only scanned file or folder whose path is equal apart from case, or else the path itself.</summary>
+    public string MatchCase(string path) => Contains(path) ? path : PathCase.Match(CaseIndex, path);
 
     /// <summary>Returns the paths that start with a prefix, such as a folder path that ends with a slash.</summary>
     public IEnumerable<string> GetPathsWithPrefix(string prefix)

@@ -186,7 +186,8 @@ internal static class MergeCommand
     /// </summary>
     private static OrganizationSettings ReadSettings(string? explicitPath)
     {
-        var path = explicitPath ?? DefaultSettingsFile;
+        var folder = Directory.GetCurrentDirectory();
+        var path = explicitPath ?? SettingsFile.FindInFolderOrParents([DefaultSettingsFile], folder, root: folder);
         if (File.Exists(path))
         {
             return OrganizationReader.Read(Path.GetFileName(path), File.ReadAllText(CommandLinePath.Validate(path)));

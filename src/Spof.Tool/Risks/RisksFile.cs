@@ -40,8 +40,13 @@ internal static class RisksFile
 
     /// <summary>Returns the path of the existing risks file, or the path at which it would be created.</summary>
     /// <inheritdoc cref="Load" path="/param"/>
-    public static string Locate(string? config, string folder, string root) =>
-        config is null
-            ? SettingsFile.FindInFolderOrParents([RelativePath], folder, root) ?? Path.Combine(folder, RelativePath)
-            : Path.Combine(Path.GetDirectoryName(Path.GetFullPath(config))!, RelativePath);
+    public static string Locate(string? config, string folder, string root)
+    {
+        if (config is not null)
+        {
+            folder = root = Path.GetDirectoryName(Path.GetFullPath(config))!;
+        }
+
+        return SettingsFile.FindInFolderOrParents([RelativePath], folder, root) ?? Path.Combine(folder, RelativePath);
+    }
 }

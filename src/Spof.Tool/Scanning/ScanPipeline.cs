@@ -241,8 +241,7 @@ internal static class ScanPipeline
         while (folder != request.Root && Path.GetDirectoryName(folder) is { } parent)
         {
             folder = parent;
-            var file = Path.Combine(folder, ExternalCatalogFile.FileName);
-            if (File.Exists(file))
+            if (SettingsFile.FindInFolderOrParents([ExternalCatalogFile.FileName], folder, root: folder) is { } file)
             {
                 yield return new(SettingsFile.GetDisplayPath(file, request.Folder), SettingsFile.Read(file, request.Root));
             }

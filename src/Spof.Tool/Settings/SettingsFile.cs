@@ -44,13 +44,14 @@ internal static class SettingsFile
     }
 
     /// <summary>
-    /// Returns the first of these files in the folder or its nearest parent up to the root; null if none exists.
+    /// Returns the first of these files, in any case, in the folder or its nearest parent up to the root; null if none exists.
     /// </summary>
     public static string? FindInFolderOrParents(IReadOnlyCollection<string> names, string folder, string root)
     {
+        var scanRoot = new ScanRoot(root, folder);
         for (var current = folder; current is not null; current = current == root ? null : Path.GetDirectoryName(current))
         {
-            var found = names.Select(name => Path.Combine(current, name)).FirstOrDefault(File.Exists);
+            var found = names.Select(name => scanRoot.MatchCase(Path.Combine(current, name))).FirstOrDefault(File.Exists);
             if (found is not null)
             {
                 return found;

@@ -250,7 +250,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         || _call.Template.Imports.Exists(import => import.Alias == name);
 
     private string? ResolveRelativePath(string path) =>
-        RepositoryPath.Resolve(RepositoryPath.GetFolder(_call.Template.Path ?? ""), path);
+        Context.Files.Resolve(RepositoryPath.GetFolder(_call.Template.Path ?? ""), path);
 
     private Value CreateDeploymentTimeUnknown(string expression) =>
         Symbols.GetOrCreateUnknown(expression, $"'{expression}' is chosen at deployment time");

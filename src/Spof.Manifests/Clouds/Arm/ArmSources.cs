@@ -47,7 +47,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
         var parameterFiles = files
             .Where(IsParameterFile)
             .Select(f => f.Path)
-            .ToLookup(path => FindTemplateForParameterFile(path, topLevel));
+            .ToLookup(path => IsBicep(path) ? FindUsedTemplate(path) : FindTemplateForJsonParameters(path, topLevel));
         var mainFolders = topLevel.Where(IsMainTemplate).Select(RepositoryPath.GetFolder).ToHashSet();
         var hasDeployment = topLevel.Exists(path => !IsInModulesFolder(path));
         var templatesWithBicepParameters = _templatePaths.Where(t => parameterFiles[t].Any(IsBicep));
@@ -77,8 +77,9 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     {
         var modulePaths = (
             from path in _templatePaths
-            from source in GetOrParseTemplate(path).Resources.Select(r => r.ModuleSource).OfType<string>()
-            let module = RepositoryPath.Resolve(RepositoryPath.GetFolder(path), source)
+            from resource in GetOrParseTemplate(path).Resources
+            where resource.ModuleSource is not null
+            let module = scanContext.Files.Resolve(RepositoryPath.GetFolder(path), resource.ModuleSource!, resource.At)
             where
                 module is not null && module != path && NonProductFolders.GetPurpose(path) <= NonProductFolders.GetPurpose(module)
             select module
@@ -145,11 +146,32 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     [GeneratedRegex("""parameters"\s*:\s*\{\s*"\w+"\s*:\s*\{\s*"(value|reference)""")]
     private static partial Regex GetSchemalessParametersRegex();
 
+    /// <summary>Returns the template that a Bicep parameter file names. If it is not found, reports a gap and returns null.</summary>
+    private string? FindUsedTemplate(string path)
+    {
+        var (source, at) = GetOrParseTemplate(path).Using ?? ("", null);
+        if (source == "none")
+        {
+            return null;
+        }
+
+        var template = scanContext.Files.Resolve(RepositoryPath.GetFolder(path), source, at);
+        if (template is not null && _templatePaths.Contains(template))
+        {
+            return template;
+        }
+
+        scanContext.AddGap(
+            new Gap(at ?? new(path, 1), "Bicep: the parameter file is not used, because no 'using' line names a template that was read.")
+        );
+        return null;
+    }
+
     /// <summary>
-    /// Returns the template that a Bicep parameter file names. For JSON, takes the nearest templates that declare the most of the
-    /// file's parameters, and prefers one whose name is part of the file's name, then a main template.
+    /// Takes the nearest templates that declare the most of the file's parameters, and prefers one whose name is part of the
+    /// file's name, then a main template.
     /// </summary>
-    private string? FindTemplateForParameterFile(string path, List<string> templates)
+    private string? FindTemplateForJsonParameters(string path, List<string> templates)
     {
         var text = scanContext.Files.Open(path)!.Text;
         var candidates = templates
@@ -158,14 +180,6 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             )
             .MaxBy(group => group.Key)
             ?? Enumerable.Empty<string>();
-        if (IsBicep(path))
-        {
-            return RepositoryPath.Resolve(
-                RepositoryPath.GetFolder(path),
-                GetOrParseTemplate(path).ParameterFileLinks.Using ?? ""
-            );
-        }
-
         return CloudRootModule.FindNearest(candidates, t => t, path).MaxBy(t => (GetNameMatchLength(t), IsMainTemplate(t)));
 
         int GetNameMatchLength(string template)
@@ -228,8 +242,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
             }
 
             var file = OpenTemplate(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
-            var inherited = file.ParameterFileLinks.Extends is { } basePath
-                ? ReadParameterValues(RepositoryPath.Resolve(RepositoryPath.GetFolder(path), basePath) ?? basePath, deployment)
+            var inherited = file.Extends is var (basePath, at)
+                ? ReadParameterValues(scanContext.Files.Resolve(RepositoryPath.GetFolder(path), basePath, at) ?? basePath, deployment)
                 : Value.Null;
             var call = new ArmModuleCall(file, Inputs: Value.Null, ResourceGroupName: Value.Null);
             var declared = new Value(new ArmModuleEvaluator(deployment, this, call).Parameters);

@@ -9,8 +9,11 @@ internal sealed record ArmTemplate(string? Path)
 {
     public const string DeploymentType = "Microsoft.Resources/deployments";
 
-    /// <summary>Gets or sets the paths in the <c>using</c> and <c>extends</c> statements of a parameter file.</summary>
-    public (string? Using, string? Extends) ParameterFileLinks { get; set; }
+    /// <summary>Gets or sets the <c>using</c> statement of a parameter file. Its path is "none" if it names no template.</summary>
+    public (string Path, SourcePosition? At)? Using { get; set; }
+
+    /// <summary>Gets or sets the <c>extends</c> statement of a parameter file.</summary>
+    public (string Path, SourcePosition? At)? Extends { get; set; }
 
     public List<ArmParameterDeclaration> Parameters { get; } = [];
 

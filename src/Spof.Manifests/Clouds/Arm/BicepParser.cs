@@ -159,11 +159,12 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 var file = ReadIdentifierOrString();
                 _template.Imports.AddRange(names.Select(n => (n.Alias, n.Name, file)));
                 break;
-            case "using" or "extends":
-                _template.ParameterFileLinks =
-                    keyword == "using"
-                        ? (ReadIdentifierOrString(), _template.ParameterFileLinks.Extends)
-                        : (_template.ParameterFileLinks.Using, ReadIdentifierOrString());
+            case "using":
+                _template.Using = (ReadIdentifierOrString(), at);
+                SkipType();
+                break;
+            case "extends":
+                _template.Extends = (ReadIdentifierOrString(), at);
                 SkipType();
                 break;
             case "type"

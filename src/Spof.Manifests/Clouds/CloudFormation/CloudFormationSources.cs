@@ -58,7 +58,7 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
             EvaluateServerlessDeployment
         )
         {
-            SourcePaths = [file.Path, .. ServerlessVariables.FindIncludedFiles(file)],
+            SourcePaths = [file.Path, .. ServerlessVariables.FindIncludedFiles(file, scanContext.Files)],
         };
 
     private void EvaluateServerlessDeployment(CloudDeployment deployment)

@@ -23,10 +23,10 @@ internal sealed partial class ServerlessVariables(CloudDeployment deployment, st
     private readonly Dictionary<string, YamlNode> _includedFiles = [];
 
     /// <summary>Returns the files that a file includes by a constant path.</summary>
-    public static IEnumerable<string> FindIncludedFiles(ManifestFile file) =>
+    public static IEnumerable<string> FindIncludedFiles(ManifestFile file, ScannedFiles files) =>
         GetIncludeRegex()
             .Matches(file.Text)
-            .Select(match => RepositoryPath.Resolve(file.Folder, match.Groups[1].Value))
+            .Select(match => files.Resolve(file.Folder, match.Groups[1].Value))
             .OfType<string>()
             .Distinct();
 
@@ -251,7 +251,7 @@ internal sealed partial class ServerlessVariables(CloudDeployment deployment, st
 
     private Value ReadFile(string relativePath, string address)
     {
-        var path = RepositoryPath.Resolve(RepositoryPath.GetFolder(deployment.Root.Path), relativePath) ?? "";
+        var path = _evaluation.Files.Resolve(RepositoryPath.GetFolder(deployment.Root.Path), relativePath) ?? "";
         if (!ManifestFileExtensions.IsYaml(path) && !ManifestFileExtensions.IsJson(path))
         {
             return CreateUnknown($"{relativePath} {address}", "it comes from a file that is not YAML or JSON");

@@ -172,7 +172,7 @@ internal sealed class TerraformKubernetesConverter(
         }
 
         var path = RepositoryPath.Join(GetArgument(resource, "repository").Text ?? "", GetArgument(resource, "chart").Text ?? "");
-        var folder = RepositoryPath.Resolve(path.StartsWith('/') ? "" : root.Name, path.TrimStart('/'));
+        var folder = evaluation.Files.Resolve(path.StartsWith('/') ? "" : root.Name, path.TrimStart('/'));
         var releaseName = GetKnownText("name") ?? evaluation.Symbols.GetDisplayName(resource.Label);
         var release = new HelmRelease(releaseName, GetKnownText("namespace"), values);
         return DeploymentSource.FromChart(

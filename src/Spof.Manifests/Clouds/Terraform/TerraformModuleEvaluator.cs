@@ -562,7 +562,7 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
     {
         if (source.Text.StartsWith('.'))
         {
-            return RepositoryPath.Resolve(_call.Folder ?? "", source.Text);
+            return Context.Files.Resolve(_call.Folder ?? "", source.Text, block.At);
         }
 
         var key = block.Name;
@@ -766,7 +766,7 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
 
     /// <summary>Resolves a path against the root module. An absolute path is relative to the scanned folder.</summary>
     private string? ResolvePath(Value path) =>
-        RepositoryPath.Resolve(path.AsString.StartsWith('/') ? "" : _deployment.Root.Name, path.AsString.TrimStart('/'));
+        Context.Files.Resolve(path.AsString.StartsWith('/') ? "" : _deployment.Root.Name, path.AsString.TrimStart('/'), path.At);
 
     private Value ReadFileContent(Value path) =>
         Context.OpenFile(ResolvePath(path)) is { } file

@@ -136,7 +136,7 @@ internal sealed class TerraformSources
         return [.. topLevelFolders.Where(folder => HasProviderOrBackend(folder) || !IsLibrary(folder)).Union(userFolders)];
 
         string? FindCallee(string caller, string source) =>
-            Locator.FindInClone(new(source)) ?? RepositoryPath.Resolve(caller, source);
+            Locator.FindInClone(new(source)) ?? _scanContext.Files.Resolve(caller, source);
 
         bool IsTopLevel(string folder) =>
             callersByFolder[folder]
@@ -160,7 +160,7 @@ internal sealed class TerraformSources
         );
         string[] userFiles =
         [
-            .. (userModule?.VariableFiles ?? []).Select(path => RepositoryPath.Resolve(folder, path) ?? path),
+            .. (userModule?.VariableFiles ?? []).Select(path => _scanContext.Files.Resolve(folder, path) ?? path),
             .. _scanContext.ConfiguredDeployments.VariableFiles.Where(path =>
                 AppliesToRoot(path, folder, rootFolders) || !RepositoryPath.GetAncestorFolders(path).Any(rootFolders.Contains)
             ),
@@ -219,7 +219,7 @@ internal sealed class TerraformSources
             ))
         );
 
-    private static string NormalizeFolder(string folder) => RepositoryPath.Resolve("", folder) ?? folder;
+    private string NormalizeFolder(string folder) => _scanContext.Files.Resolve("", folder) ?? folder;
 
     /// <summary>
     /// Returns whether a variable file applies to a root module. A file applies to the root module that contains it, or else to
@@ -429,7 +429,7 @@ internal sealed class TerraformSources
         var unit = new LazyObject(evaluation).DeclareMember("outputs", call.At, EvaluateOutputs);
 
         // Opening the module's file marks it as part of this unit, even if it has a provider or backend of its own.
-        var moduleFolder = Locator.FindInClone(new(source.AsString)) ?? RepositoryPath.Resolve("", source.AsString);
+        var moduleFolder = Locator.FindInClone(new(source.AsString)) ?? _scanContext.Files.Resolve("", source.AsString);
         evaluation.OpenFile(_modulesByFolder.GetValueOrDefault(moduleFolder ?? "/")?.Path);
         deployment.Exports[GetLocalStatePath(folder)] = () => unit["outputs"]!;
         deployment.DeclareResources = () =>

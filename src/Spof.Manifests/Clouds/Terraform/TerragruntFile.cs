@@ -104,7 +104,7 @@ internal sealed class TerragruntFile : TerraformModuleEvaluator
             : Value.Null;
 
     private string Resolve(Value path) =>
-        RepositoryPath.Resolve(path.AsString.StartsWith('/') ? "" : _unitFolder, path.AsString.TrimStart('/'))
+        Context.Files.Resolve(path.AsString.StartsWith('/') ? "" : _unitFolder, path.AsString.TrimStart('/'), path.At)
         ?? "../" + RepositoryPath.GetFileName(path.AsString);
 
     private Value ToValue() =>
@@ -124,7 +124,7 @@ internal sealed class TerragruntFile : TerraformModuleEvaluator
         var paths = RepositoryPath
             .GetAncestorFolders(_unitFolder)
             .Reverse()
-            .Select(folder => RepositoryPath.Resolve(folder, name));
+            .Select(folder => Context.Files.Resolve(folder, name));
         if (
             paths.FirstOrDefault(path =>
                 path is not null && (Context.Files.Contains(path) || Context.Files.GetPathsInFolder(path).Any())

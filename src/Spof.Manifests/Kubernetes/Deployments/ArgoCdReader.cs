@@ -217,7 +217,7 @@ internal static partial class ArgoCdReader
 
             return path with
             {
-                Data = RepositoryPath.Resolve(folder ?? "", path.Text ?? ""),
+                Data = rendering.Files.Resolve(folder ?? "", path.Text ?? "", path.At),
             };
         }
 

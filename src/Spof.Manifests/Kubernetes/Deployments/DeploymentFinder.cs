@@ -37,14 +37,14 @@ internal sealed class DeploymentFinder(ManifestScanContext scanContext)
         );
         foreach (var release in scanContext.ConfiguredDeployments.Releases)
         {
-            var isChart = HelmChart.IsChart(RepositoryPath.Resolve("", release.Chart), _files);
+            var isChart = HelmChart.IsChart(_files.Resolve("", release.Chart, release.At), _files);
             var error = isChart ? null : $"'{release.Chart}' contains no {HelmChart.FileName}";
             RenderConfigured(CreateReleaseDeployment(release), release.At, error);
         }
 
         foreach (var (folder, at) in scanContext.ConfiguredDeployments.Overlays)
         {
-            var path = RepositoryPath.Resolve("", folder);
+            var path = _files.Resolve("", folder, at);
             var hasKustomization = KustomizeBuilder.FindKustomizationFile(path, _files) is not null;
             var error = hasKustomization ? null : $"'{folder}' contains no kustomization";
             RenderConfigured(DeploymentSource.FromOverlay(path ?? folder, at), at, error);
@@ -259,7 +259,7 @@ internal sealed class DeploymentFinder(ManifestScanContext scanContext)
             var folder = RepositoryPath.GetFolder(includerPath);
             foreach (var entry in KustomizeIncludeFields.SelectMany(field => content?[field]?.Items ?? []))
             {
-                var path = KustomizeBuilder.FindKustomizationFile(RepositoryPath.Resolve(folder, entry.Text ?? ""), _files);
+                var path = KustomizeBuilder.FindKustomizationFile(_files.Resolve(folder, entry.Text ?? ""), _files);
                 if (path is null || NonProductFolders.GetPurpose(includerPath) > NonProductFolders.GetPurpose(path))
                 {
                     continue;
@@ -388,9 +388,9 @@ internal sealed class DeploymentFinder(ManifestScanContext scanContext)
     /// <summary>Creates the deployment of a Helm release whose chart is in the scanned files.</summary>
     /// <param name="release">The release.</param>
     /// <param name="valuesFolder">The folder that the values paths are relative to, or null for the chart folder.</param>
-    private static DeploymentSource CreateReleaseDeployment(HelmReleaseSetting release, string? valuesFolder = null)
+    private DeploymentSource CreateReleaseDeployment(HelmReleaseSetting release, string? valuesFolder = null)
     {
-        var folder = RepositoryPath.Resolve("", release.Chart);
+        var folder = _files.Resolve("", release.Chart);
         return DeploymentSource.FromChart(folder, new(release.Chart, release.At), rendering =>
         {
             var values = rendering.ReadValuesFiles(

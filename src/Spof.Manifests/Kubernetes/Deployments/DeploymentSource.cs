@@ -67,7 +67,7 @@ internal sealed record DeploymentSource(string Format, string Folder, Func<Rende
 
         return Enumerable
             .Range(0, Math.Max(1, segments.Length - 1))
-            .Select(skipped => string.Join('/', segments[skipped..]))
+            .Select(skipped => files.MatchCase(string.Join('/', segments[skipped..])))
             .FirstOrDefault(Exists);
 
         bool Exists(string candidate) =>

@@ -57,7 +57,7 @@ internal sealed partial class FluxReader(
         {
             var resolvedPath = isInGit
                 ? DeploymentSource.ResolveRepositoryPath(path.Text, files)
-                : RepositoryPath.Resolve(folder!, path.Text ?? "");
+                : files.Resolve(folder!, path.Text ?? "", path.At);
             return path with { Data = resolvedPath };
         }
 

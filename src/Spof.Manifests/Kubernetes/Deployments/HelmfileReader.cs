@@ -72,7 +72,7 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
         DeploymentSource CreateDeployment(Value release)
         {
             var chart = release["chart"];
-            var folder = RepositoryPath.Resolve(file.Folder, chart.Text ?? "");
+            var folder = rendering.Files.Resolve(file.Folder, chart.Text ?? "", chart.At);
             var deployment = DeploymentSource.FromChart(folder, chart, releaseContext =>
                 ReadRelease(release, context, releaseContext)
             );
@@ -195,7 +195,7 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
             var canChangeRenderedObjects =
                 field != "secrets"
                 && HelmChart.IsChartFolder(
-                    RepositoryPath.Resolve(file.Folder, release["chart"].Text ?? ""),
+                    releaseContext.Files.Resolve(file.Folder, release["chart"].Text ?? ""),
                     releaseContext.Files
                 );
             var kind = canChangeRenderedObjects ? GapKind.Error : GapKind.Unread;
@@ -215,7 +215,7 @@ internal sealed class HelmfileReader(ManifestFile file, RenderContext rendering,
             where
                 path is null
                 || !ignoreMissingFiles
-                || renderContext.Files.Contains(RepositoryPath.Resolve(file.Folder, path.Text!) ?? "")
+                || renderContext.Files.Contains(renderContext.Files.Resolve(file.Folder, path.Text!) ?? "")
             select path is null ? entry : ReadFile(path)
         );
 

@@ -47,15 +47,15 @@ internal static class SkaffoldReader
         var releases = Stages.SelectMany(stage => configuration[stage]["helm"]["releases"].Items);
         var overlays =
             from path in Stages.SelectMany(stage => configuration[stage]["kustomize"]["paths"].Items)
-            let overlay = RepositoryPath.Resolve(folder, path.Text ?? "")
+            let overlay = files.Resolve(folder, path.Text ?? "", path.At)
             where KustomizeBuilder.FindKustomizationFile(overlay, files) is not null
             select DeploymentSource.FromOverlay(overlay, path.At!);
-        return [.. releases.Select(release => CreateChartDeployment(release, folder)), .. overlays];
+        return [.. releases.Select(release => CreateChartDeployment(release, folder, files)), .. overlays];
     }
 
-    private static DeploymentSource CreateChartDeployment(Value release, string folder)
+    private static DeploymentSource CreateChartDeployment(Value release, string folder, ScannedFiles files)
     {
-        var chartFolder = release["chartPath"].Text is { } path ? RepositoryPath.Resolve(folder, path) : null;
+        var chartFolder = release["chartPath"].Text is { } path ? files.Resolve(folder, path, release["chartPath"].At) : null;
         var chart = release["chartPath"].DefaultIfNull(release["remoteChart"]);
         var deployment = DeploymentSource.FromChart(chartFolder, chart, rendering => ReadRelease(release, folder, rendering));
         return deployment with { EnvironmentHints = release["valuesFiles"].Items.Select(f => f.Text).Reverse() };

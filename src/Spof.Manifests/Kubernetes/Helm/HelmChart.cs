@@ -157,7 +157,7 @@ internal sealed class HelmChart
     {
         if (dependency["repository"].Text?.Split("file://") is ["", var path])
         {
-            return RepositoryPath.Resolve(Folder, path);
+            return _rendering.Files.Resolve(Folder, path, dependency["repository"].At);
         }
 
         // Many charts are named after a store, so a scanned chart of that name is probably a different one.

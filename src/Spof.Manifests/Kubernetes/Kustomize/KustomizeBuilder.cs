@@ -71,13 +71,14 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
     private Func<Value, MergeKeys>? _getSchemaMergeKeys;
     private bool _isBaseMissing;
 
-    public static bool IsKustomization(string path) => KustomizationFileNames.Contains(RepositoryPath.GetFileName(path));
+    public static bool IsKustomization(string path) =>
+        KustomizationFileNames.Contains(RepositoryPath.GetFileName(path), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Returns the path of a folder's kustomization file, or null if it has none.</summary>
     public static string? FindKustomizationFile(string? folder, ScannedFiles files) =>
         folder is null
             ? null
-            : KustomizationFileNames.Select(name => RepositoryPath.Join(folder, name)).FirstOrDefault(files.Contains);
+            : KustomizationFileNames.Select(name => files.MatchCase(RepositoryPath.Join(folder, name))).FirstOrDefault(files.Contains);
 
     /// <summary>Builds the objects of a kustomization, which can come from a file or be created in memory.</summary>
     /// <param name="kustomization">The kustomization. It must have a source position.</param>
@@ -202,7 +203,7 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
     private Func<Value, MergeKeys> LoadMergeKeySchema(Value path, string folder)
     {
         if (
-            rendering.Open(RepositoryPath.Resolve(folder, path.Text ?? "")) is { } file
+            rendering.Open(rendering.Files.Resolve(folder, path.Text ?? "", path.At)) is { } file
             && rendering.ReadDocuments(file) is [var schema]
         )
         {
@@ -227,7 +228,7 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
         GapKind missingGapKind = GapKind.Unread
     )
     {
-        var path = RepositoryPath.Resolve(folder, entry.Text ?? "") is { } resolved
+        var path = rendering.Files.Resolve(folder, entry.Text ?? "", entry.At) is { } resolved
             ? rendering.Files.ResolveLinks(resolved)
             : null;
         if (rendering.Open(path) is { } objects)

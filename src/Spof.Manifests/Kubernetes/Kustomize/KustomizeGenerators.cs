@@ -93,7 +93,7 @@ internal sealed class KustomizeGenerators(
             HelmValues.Merge(layers.Append(rendering.ReadValuesFiles(folder, entry["additionalValuesFiles"].Items)))
         );
         var chart = new[] { $"{chartHome}/{name}-{entry["version"].Text}/{name}", $"{chartHome}/{name}" }
-            .Select(p => RepositoryPath.Resolve(folder, p))
+            .Select(p => rendering.Files.Resolve(folder, p))
             .FirstOrDefault(p => HelmChart.IsChartFolder(p, rendering.Files));
         if (chart is null)
         {
@@ -122,7 +122,7 @@ internal sealed class KustomizeGenerators(
             .Items.Append(entry["env"])
             .Concat(entry["files"].Items)
             .FirstOrDefault(source =>
-                RepositoryPath.Resolve(folder, source.Text?.Split('=', 2)[^1] ?? "") is { } path
+                rendering.Files.Resolve(folder, source.Text?.Split('=', 2)[^1] ?? "") is { } path
                 && source is { Text: not null, At: not null }
                 && !rendering.Files.Contains(path)
             );
@@ -150,7 +150,7 @@ internal sealed class KustomizeGenerators(
     private IEnumerable<(string Key, Value Value)> ReadFilePairs(Value entry) =>
         from source in entry["files"].Items
         let pair = (source.Text ?? "").Split('=', 2)
-        let path = RepositoryPath.Resolve(folder, pair[^1]) ?? ""
+        let path = rendering.Files.Resolve(folder, pair[^1]) ?? ""
         where !rendering.Files.Contains(path) || rendering.Files.Open(path) is not null
         let file = rendering.Open(folder, source with { Data = pair[^1] })
         select (RepositoryPath.GetFileName(pair[0]), new Value(file.Text, file.Start));
