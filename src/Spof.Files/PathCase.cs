@@ -20,5 +20,9 @@ internal static class PathCase
     /// <param name="at">The position of the reference.</param>
     /// <param name="existing">The path that was read, relative to the scanned folder.</param>
     public static Gap CreateNote(SourcePosition at, string existing) =>
-        new(at, $"The path differs only in case from '{existing}', which is read instead. On Linux, other tools do not find it.", GapKind.Note);
+        new(
+            at,
+            $"The path differs only in case from '{existing}', which is read instead. On Linux, other tools do not find it.",
+            GapKind.Note
+        );
 }

@@ -101,7 +101,10 @@ internal sealed class ScanRoot
         }
 
         var existing = Path;
-        foreach (var name in fullPath[Path.Length..].Split(System.IO.Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries))
+        foreach (
+            var name in fullPath[Path.Length..]
+                .Split(System.IO.Path.DirectorySeparatorChar, StringSplitOptions.RemoveEmptyEntries)
+        )
         {
             existing = System.IO.Path.Join(existing, PathCase.Match(_namesByFolder.GetOrAdd(existing, ListNames), name));
             if (!System.IO.Path.Exists(existing))
@@ -175,7 +178,9 @@ internal sealed class ScanRoot
     private ILookup<string, string> ListNames(string folder) =>
         PathCase.CreateIndex(
             Directory.Exists(folder) && Contains(folder)
-                ? new DirectoryInfo(folder).EnumerateFileSystemInfos("*", new EnumerationOptions { AttributesToSkip = 0 }).Select(entry => entry.Name)
+                ? new DirectoryInfo(folder)
+                    .EnumerateFileSystemInfos("*", new EnumerationOptions { AttributesToSkip = 0 })
+                    .Select(entry => entry.Name)
                 : []
         );
 

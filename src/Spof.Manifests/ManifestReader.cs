@@ -56,7 +56,7 @@ public static class ManifestReader
             Cancellation = cancellation,
         };
         options.Sources?.Attach(scanContext);
-        scanContext.AddGaps(gaps.Concat(scanContext.Models.Gaps));
+        scanContext.AddGaps([.. gaps, .. scanContext.Models.Gaps, .. HelmChart.FindMisnamedFiles(files)]);
 
         // Runs on one thread. The parsers of YamlDotNet 18.1.0 share one buffer pool, so two threads use twice the CPU time and
         // finish no sooner.

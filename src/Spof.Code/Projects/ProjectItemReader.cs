@@ -24,7 +24,8 @@ internal sealed class ProjectItemReader(ScanRoot root, ProjectEvaluation evaluat
 
     /// <summary>Returns the patterns that an item includes, with the case of the existing files and folders.</summary>
     public IEnumerable<MSBuildGlob> ReadIncludes(UnevaluatedProjectItem item) =>
-        ReadPatterns(item, "Include").Select(pattern => pattern.WithFolder(root.MatchCase(pattern.Folder, GetPosition(item), gaps)));
+        ReadPatterns(item, "Include")
+            .Select(pattern => pattern.WithFolder(root.MatchCase(pattern.Folder, GetPosition(item), gaps)));
 
     /// <summary>Returns the expanded metadata value, or null if it is missing, empty or cannot be evaluated.</summary>
     public string? GetMetadataValue(UnevaluatedProjectItem item, string name) =>

@@ -29,7 +29,15 @@ internal static class SafeXml
         };
         using var stream = RegularFile.OpenRead(path);
         using var reader = XmlReader.Create(stream, settings);
-        return XDocument.Load(reader, LoadOptions.SetLineInfo);
+        try
+        {
+            return XDocument.Load(reader, LoadOptions.SetLineInfo);
+        }
+        catch (XmlException e)
+            when (stream.Length <= MaxCharacters && MergeConflict.FindLine(RegularFile.ReadText(path)) is { } line)
+        {
+            throw new XmlException(MergeConflict.Description + ".", e, line, linePosition: 1);
+        }
     }
 
     /// <summary>Loads a file. If it cannot be read, adds a gap and returns null.</summary>

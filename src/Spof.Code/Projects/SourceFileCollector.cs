@@ -78,10 +78,7 @@ internal sealed class SourceFileCollector(
 
             if (!root.Contains(pattern.Folder))
             {
-                itemReader.ReportGap(
-                    item,
-                    $"Compile item '{pattern.FileName}' is outside the scanned root; not followed."
-                );
+                itemReader.ReportGap(item, $"Compile item '{pattern.FileName}' is outside the scanned root; not followed.");
             }
             else if (pattern.IsLiteral)
             {

@@ -62,13 +62,11 @@ internal static class AppSettingsFileReader
                 var result = JsonReader.Parse(text.ToString());
                 if (result.Root is not { } json)
                 {
-                    gaps.Add(
-                        new Gap(
-                            root.CreatePosition(path, result.Error!.Position.Line, result.Error.Position.Column),
-                            $"Not valid JSON: {result.Error.Reason}.",
-                            GapKind.Error
-                        )
-                    );
+                    var error = result.Error!;
+                    var (at, reason) = MergeConflict.FindLine(text.ToString()) is { } markerLine
+                        ? (root.CreatePosition(path, markerLine), MergeConflict.Description)
+                        : (root.CreatePosition(path, error.Position.Line, error.Position.Column), error.Reason);
+                    gaps.Add(new Gap(at, $"Not valid JSON: {reason}.", GapKind.Error));
                     continue;
                 }
 

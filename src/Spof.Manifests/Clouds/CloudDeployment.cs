@@ -166,7 +166,9 @@ internal sealed record CloudRootModule(
         var reversedUrlSegments = (url ?? "").Split('?')[0].Split('/').Reverse().ToArray();
         var bestMatches = paths
             .Where(path => !IsInSiblingFolder(path))
-            .GroupBy(path => PairSegmentsFromEnd(path).TakeWhile(p => p.First.Equals(p.Second, StringComparison.OrdinalIgnoreCase)).Count())
+            .GroupBy(path =>
+                PairSegmentsFromEnd(path).TakeWhile(p => p.First.Equals(p.Second, StringComparison.OrdinalIgnoreCase)).Count()
+            )
             .MaxBy(group => group.Key);
         if (bestMatches is not { Key: > 0 })
         {

@@ -1,3 +1,5 @@
+using Spof.Files;
+
 namespace Spof.Manifests.Scanning;
 
 /// <summary>Holds the inputs of a manifest scan and the results that the format readers have produced so far.</summary>
@@ -94,7 +96,7 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
             ],
             Gaps =
             [
-                .. _gaps
+                .. NameMergeConflicts(_gaps)
                     .Concat(Files.Gaps)
                     .Concat(Files.Budget.ListMissingGaps(_gaps))
                     .Distinct()
@@ -102,4 +104,17 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
                     .ThenBy(g => g.Reason, StringComparer.Ordinal),
             ],
         };
+
+    /// <summary>
+    /// Reports a merge conflict as the cause of the errors in its file. A format that accepts the markers gets an error too,
+    /// because it has read both sides.
+    /// </summary>
+    private IEnumerable<Gap> NameMergeConflicts(List<Gap> gaps)
+    {
+        const string Reason = $"File cannot be read: {MergeConflict.Description}.";
+        var markers = Files.ConflictMarkers;
+        var accepted = markers.Values.Where(at => WasRead(at.Path) && !gaps.Exists(g => g.IsError && g.At.Path == at.Path));
+        return gaps.Select(g => g.IsError && markers.TryGetValue(g.At.Path, out var at) ? g with { At = at, Reason = Reason } : g)
+            .Concat(accepted.Select(at => new Gap(at, Reason, GapKind.Error)));
+    }
 }

@@ -18,6 +18,7 @@ internal sealed class ScannedFiles
     private readonly HashSet<string> _pathsAddedToBudget = new(StringComparer.Ordinal);
     private readonly HashSet<Gap> _gaps = [];
     private readonly Dictionary<string, Suppression[]> _suppressions = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SourcePosition> _conflictMarkers = new(StringComparer.Ordinal);
 
     public ScannedFiles(string root, IReadOnlyList<string> paths, long maxFileSize)
     {
@@ -41,8 +42,13 @@ internal sealed class ScannedFiles
     /// <summary>Gets a gap for each file that could not be opened so far, and a note for each reference whose case differs.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
 
+    /// <summary>Gets the first merge conflict marker of each opened file that has one, by the path of the file.</summary>
+    public IReadOnlyDictionary<string, SourcePosition> ConflictMarkers => _conflictMarkers;
+
     private ILookup<string, string> CaseIndex =>
-        field ??= PathCase.CreateIndex(Paths.Concat(FolderLinks.Keys).SelectMany(path => RepositoryPath.GetAncestorFolders(path).Append(path)));
+        field ??= PathCase.CreateIndex(
+            Paths.Concat(FolderLinks.Keys).SelectMany(path => RepositoryPath.GetAncestorFolders(path).Append(path))
+        );
 
     /// <summary>Returns the suppressions in a file, or none if the file has not been opened.</summary>
     public Suppression[] GetSuppressions(string path) => _suppressions.GetValueOrDefault(path, []);
@@ -169,6 +175,11 @@ internal sealed class ScannedFiles
 
             var text = RegularFile.ReadText(AddFileToBudget(path, stream));
             _suppressions.GetOrAdd(path, _ => SuppressionReader.Read(path, text));
+            if (MergeConflict.FindLine(text) is { } markerLine)
+            {
+                _conflictMarkers[path] = new(path, markerLine);
+            }
+
             return text.Contains('\0', StringComparison.Ordinal)
                 ? ReportUnreadable(path, "The file is not text and is not read.", GapKind.Unread)
                 : new ManifestFile(path, text, () => Load(path)?.Text ?? "", Budget.CreateUnitBudget(new(path, 1), "YAML"));

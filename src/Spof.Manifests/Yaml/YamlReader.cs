@@ -25,7 +25,9 @@ public static partial class YamlReader
     internal static YamlFile Read(string path, string text, EvaluationBudget? budget)
     {
         // Each document may start with a byte order mark, as in joined files. YamlDotNet would read it as part of a key.
-        text = ReplacementTokens.ProtectFromYamlComments(text.TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal));
+        text = ReplacementTokens.ProtectFromYamlComments(
+            text.TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal)
+        );
         var file = ReadDocuments(path, text, budget);
         if (file.FirstFatalError is null)
         {
@@ -65,7 +67,10 @@ public static partial class YamlReader
                     Math.Max(1, (int)mark.Line) + linesBefore,
                     Math.Max(1, (int)mark.Column)
                 );
-                errors.Add(new YamlError(errorPosition, DescribeError(broken), IsFatal: true));
+                var cause = broken is YamlLimitException or AnchorNotFoundException
+                    ? null
+                    : YamlErrorCause.Find(text, errorPosition);
+                errors.Add(cause ?? new YamlError(errorPosition, DescribeError(broken), IsFatal: true));
                 (start, linesBefore) = FindNextDocument(text, start, linesBefore, errorPosition.Line);
                 if (start < text.Length && ++invalidDocumentCount == InvalidDocumentLimit)
                 {

@@ -164,6 +164,17 @@ internal sealed class YamlTreeBuilder(
             var key = ReadNode(parser, depth + 1);
             ReadNextEvent(parser);
             var value = ReadNode(parser, depth + 1);
+            if (keyEvent is Scalar { Style: ScalarStyle.Plain, Value: ['\u00A0' or '\u200B', ..] })
+            {
+                // Text from a web page has such spaces. They become part of the key, which no reader would then find.
+                errors.Add(
+                    new YamlError(
+                        GetPosition(key),
+                        "YAML: this line is indented with a no-break or zero-width space; use spaces."
+                    )
+                );
+            }
+
             if (keyEvent is Scalar { Style: ScalarStyle.Plain, Value: "<<" })
             {
                 AddMergedEntries(value, merged ??= []);

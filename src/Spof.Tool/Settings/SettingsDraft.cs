@@ -33,8 +33,7 @@ internal sealed class SettingsDraft
     /// <summary>True if saving discards the text of an existing file.</summary>
     public bool ReplacesFile { get; }
 
-    public SpofSettings Settings =>
-        SettingsReader.Read(SettingsFile.GetDisplayPath(FilePath, _request.Folder), _text);
+    public SpofSettings Settings => SettingsReader.Read(SettingsFile.GetDisplayPath(FilePath, _request.Folder), _text);
 
     /// <summary>Scans with the current text. Only the first scan reads the code.</summary>
     public async Task<Assessment> ScanAsync(ProgressLine? progress, CancellationToken cancellationToken)

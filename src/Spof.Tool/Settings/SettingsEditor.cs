@@ -65,9 +65,7 @@ internal static class SettingsEditor
     }
 
     private static YamlEntry? FindSection(string text, string key) =>
-        ParseSingleDocument("spof.yml", text)?.Entries.Where(e => e.Key == key).ToList() is [var entry]
-            ? entry
-            : null;
+        ParseSingleDocument("spof.yml", text)?.Entries.Where(e => e.Key == key).ToList() is [var entry] ? entry : null;
 
     private static string Insert(string text, YamlEntry? section, SettingEntry setting)
     {

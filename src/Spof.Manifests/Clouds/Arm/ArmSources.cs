@@ -162,7 +162,10 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
         }
 
         scanContext.AddGap(
-            new Gap(at ?? new(path, 1), "Bicep: the parameter file is not used, because no 'using' line names a template that was read.")
+            new Gap(
+                at ?? new(path, 1),
+                "Bicep: the parameter file is not used, because no 'using' line names a template that was read."
+            )
         );
         return null;
     }
@@ -243,7 +246,10 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
 
             var file = OpenTemplate(path, evaluation) ?? throw new EvaluationException($"'{path}' is not in the scanned files");
             var inherited = file.Extends is var (basePath, at)
-                ? ReadParameterValues(scanContext.Files.Resolve(RepositoryPath.GetFolder(path), basePath, at) ?? basePath, deployment)
+                ? ReadParameterValues(
+                    scanContext.Files.Resolve(RepositoryPath.GetFolder(path), basePath, at) ?? basePath,
+                    deployment
+                )
                 : Value.Null;
             var call = new ArmModuleCall(file, Inputs: Value.Null, ResourceGroupName: Value.Null);
             var declared = new Value(new ArmModuleEvaluator(deployment, this, call).Parameters);

@@ -65,6 +65,17 @@ internal sealed class HelmChart
     public static bool IsChartFolder(string? folder, ScannedFiles files) =>
         folder is not null && files.Contains(RepositoryPath.Join(folder, FileName));
 
+    /// <summary>Returns a gap for each file of a chart that Helm ignores on every system, because its name is in another case.</summary>
+    public static IEnumerable<Gap> FindMisnamedFiles(ScannedFiles files) =>
+        from path in files.Paths
+        from name in (string[])[FileName, "values.yaml"]
+        where RepositoryPath.GetFileName(path).Equals(name, StringComparison.OrdinalIgnoreCase)
+        let folder = RepositoryPath.GetFolder(path)
+        where
+            !files.Contains(RepositoryPath.Join(folder, name))
+            && files.GetPathsInFolder(RepositoryPath.Join(folder, "templates")).Any()
+        select new Gap(new(path, 1), $"Helm: the name differs only in case from '{name}', so Helm ignores the file; rename it.");
+
     /// <summary>Returns whether a path is the folder or the archive of a chart.</summary>
     public static bool IsChart(string? path, ScannedFiles files) => IsChartFolder(path, files) || IsArchive(path, files);
 

@@ -78,7 +78,9 @@ internal sealed partial class KustomizeBuilder(RenderContext rendering)
     public static string? FindKustomizationFile(string? folder, ScannedFiles files) =>
         folder is null
             ? null
-            : KustomizationFileNames.Select(name => files.MatchCase(RepositoryPath.Join(folder, name))).FirstOrDefault(files.Contains);
+            : KustomizationFileNames
+                .Select(name => files.MatchCase(RepositoryPath.Join(folder, name)))
+                .FirstOrDefault(files.Contains);
 
     /// <summary>Builds the objects of a kustomization, which can come from a file or be created in memory.</summary>
     /// <param name="kustomization">The kustomization. It must have a source position.</param>

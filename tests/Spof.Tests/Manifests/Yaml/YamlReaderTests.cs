@@ -163,7 +163,7 @@ public sealed class YamlReaderTests
     {
         var file = Read("x: 1\na:\n\tb: 1\n");
 
-        Assert.Equal(2, Assert.Single(file.Errors).At.Line);
+        Assert.Equal(3, Assert.Single(file.Errors).At.Line);
     }
 
     [Fact]
