@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Spof.Manifests.Aspire.CSharp;
-using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 using Spof.Shared;

@@ -1,5 +1,4 @@
 using Spof.Manifests.Clouds.Modules;
-using Spof.Manifests.Containers;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 using Spof.Shared;
