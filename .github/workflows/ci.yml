@@ -14,10 +14,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 40
     steps:
+      # .ci/lint needs the history to find the new files.
       - uses: actions/checkout@v5
+        with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.x }
-      # .ci/run uses micromamba to install Helm, Kustomize, OpenTofu and actionlint.
+      # .ci/run uses micromamba to install Helm, Kustomize, OpenTofu and the linters.
       - uses: mamba-org/setup-micromamba@v2
       # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends graphviz
