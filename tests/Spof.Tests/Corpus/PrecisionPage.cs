@@ -71,8 +71,8 @@ internal static class PrecisionPage
     {
         page.Append(
             "\n## Cases from public code\n\nEach rule that warns has at least ten cases, taken from public code where it was likely to warn and rewritten as small programs\n"
-                + "(`tests/Spof.Tests/Corpus/PublicExamples`). A warning is *expected* if an on-call engineer would want it. Only a rule's own ten cases are a\n"
-                + "true first try; its warnings on the cases of other rules were reviewed after the run. 32 expectations were changed later, with the definitions of the four main rules.\n\n"
+                + "(`tests/Spof.Tests/Corpus/PublicExamples`). A warning is *expected* if it was model-labelled as worth acting on. Only a rule's own ten cases are a\n"
+                + "true first try; its warnings on the cases of other rules were model-labelled after the run. 32 expectations were changed later, with the definitions of the four main rules.\n\n"
                 + "| Rule | Cases | Expected | False at first try | Missed at first try | False now | Missed now |\n|---|---|---|---|---|---|---|\n"
         );
         foreach (var rule in AllRules.ById.Keys)
@@ -117,7 +117,7 @@ internal static class PrecisionPage
     private static void AppendRealCodeSection(StringBuilder page, IReadOnlyList<RealVerdict> real)
     {
         page.Append(
-            "\n## Project templates\n\nThe output of `dotnet new` was analyzed without restored packages, and each finding was reviewed. *True* is worth acting on.\n"
+            "\n## Project templates\n\nThe output of `dotnet new` was analyzed without restored packages, and each finding was model-labelled. *True* is worth acting on.\n"
                 + "*Acceptable* is correct, but the owner may accept the risk. The reasons are in `tests/Spof.Tests/Corpus/RealCode/verdicts.json`.\n\n"
                 + "| Source | Rule | True | Acceptable | Debatable | False |\n|---|---|---|---|---|---|\n"
         );
