@@ -121,9 +121,11 @@ internal sealed partial class BodyInterpreter
         BlockWorklist worklist
     )
     {
+        var uncaught = thrown;
         foreach (var handler in handlers)
         {
-            var catches = OutageExceptions.IsInstanceOf(thrown, CloseType(handler.ExceptionType), _graph);
+            var caughtType = CloseType(handler.ExceptionType);
+            var catches = OutageExceptions.IsInstanceOf(uncaught, caughtType, _graph);
             if (catches != false)
             {
                 _scenario!.IsAbandoned |= _context.This is Instance { IsWorker: true } && !HasFallbackValue(handler);
@@ -149,6 +151,12 @@ internal sealed partial class BodyInterpreter
             if (catches == true)
             {
                 return;
+            }
+
+            // Several handlers without a filter can together catch all types of the exception.
+            if (catches is null && handler.Kind == ControlFlowRegionKind.Catch)
+            {
+                uncaught = OutageExceptions.RemoveCaughtTypes(uncaught, caughtType!);
             }
         }
 

@@ -443,6 +443,11 @@ internal sealed partial class BodyInterpreter
 
     private SymbolicBoolean TestType(Value value, ITypeSymbol? type) => ValueOperators.TestType(value, CloseType(type), _graph);
 
+    /// <summary>Returns true for an exception with several possible types if a pattern matches each of them.</summary>
+    private bool MatchesEachExceptionType(Value value, IPatternOperation pattern) =>
+        value is ThrownException { Types.Count: > 1 } thrown
+        && thrown.Types.All(type => MatchPattern(thrown with { Types = new([type]) }, pattern).WhenFalse.IsFalse);
+
     private SymbolicBoolean MatchPattern(Value value, IPatternOperation pattern)
     {
         switch (pattern)
@@ -457,6 +462,8 @@ internal sealed partial class BodyInterpreter
                 );
             case INegatedPatternOperation negated:
                 return MatchPattern(value, negated.Pattern).Not();
+            case IBinaryPatternOperation { OperatorKind: BinaryOperatorKind.Or } when MatchesEachExceptionType(value, pattern):
+                return SymbolicBoolean.From(Value.True);
             case IBinaryPatternOperation binary:
                 var left = MatchPattern(value, binary.LeftPattern);
                 var right = MatchPattern(value, binary.RightPattern);

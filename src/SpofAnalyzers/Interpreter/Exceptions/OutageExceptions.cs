@@ -89,6 +89,13 @@ internal static class OutageExceptions
         return results is [var only] ? only : null;
     }
 
+    /// <summary>Returns the exception without those of its possible types that a handler certainly catches.</summary>
+    public static ThrownException RemoveCaughtTypes(ThrownException thrown, ClosedType caughtType) =>
+        thrown with
+        {
+            Types = new([.. thrown.Types.Where(type => !type.IsSubtypeOf(caughtType))]),
+        };
+
     private static bool IsUnrelatedToOutage(ClosedType exceptionType, CallGraph graph)
     {
         if (exceptionType.IsSource)
