@@ -20,12 +20,36 @@ internal sealed class OutageBehaviorFinder(Library library, FactContext context,
             && (!recovery.RequiresSingleOpening || FindOnlyOpening() is not null)
         );
         var modes = FindAcknowledgmentModes().SelectMany(GetPossibleTexts).ToList();
-        return new(Array.Find(library.Waits, wait => IsMet(wait.Condition)), recoveries?.Select(AddUse).ToList())
+        return new(
+            Array.Find(library.Waits, wait => IsMet(wait.Condition)),
+            recoveries?.Select(ApplyVersion).Select(AddUse).ToList()
+        )
         {
             WaitsForMajority = modes.Contains("majority") || FindUses(library.MajorityAcknowledgments).Any(),
             MayWaitForMajority = modes.Contains(null),
         };
     }
+
+    /// <summary>Removes the time limit of a recovery unless the program is known to use a version that has it.</summary>
+    private RecoveryModel ApplyVersion(RecoveryModel recovery)
+    {
+        if (recovery.SecondsSince is not { } since)
+        {
+            return recovery;
+        }
+
+        return FindVersion(since.Package) >= since.Version ? recovery with { Until = null } : recovery with { Seconds = null };
+    }
+
+    /// <summary>
+    /// Returns the version of a package; null if it is unknown. Before a restore, only a package that is named after it may have
+    /// one, such as <c>Npgsql.DependencyInjection</c> for <c>Npgsql</c>.
+    /// </summary>
+    private Version? FindVersion(string package) =>
+        context.PackageVersions?.GetValueOrDefault(package)
+        ?? context
+            .PackageVersions?.Where(other => other.Key.StartsWith(package + ".", StringComparison.OrdinalIgnoreCase))
+            .Max(other => other.Value);
 
     private (RecoveryModel, Location?) AddUse(RecoveryModel recovery) =>
         (

@@ -576,6 +576,11 @@ internal sealed class ClientIntrinsics : IIntrinsic
             );
         }
 
+        if (GetLibraries(connection, models).Any(library => library.QueuingMethods.Contains(call.Name)))
+        {
+            return scope.WithMaxStrength(CallDependencyStrength.Soft, CallReason.Queued);
+        }
+
         // The flag has no value if its package is missing.
         var unboundFlags = call
             .Arguments.Select(argument => argument.Operation)

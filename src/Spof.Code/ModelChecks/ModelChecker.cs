@@ -216,6 +216,7 @@ internal sealed class ModelChecker
             .. _library.BuilderMembers,
             .. _library.ConnectionStateProperties,
             .. _library.FireAndForgetFlags,
+            .. _library.QueuingMethods,
             .. _library.LockFlags,
             .. _library.PrimaryFlags,
             .. _library.RetryMembers,

@@ -20,6 +20,9 @@ internal sealed record CallReason(string Text, ReasonKind Kind)
 
     public static CallReason NotAwaited { get; } = new("the call does not wait for a response", ReasonKind.NotAwaited);
 
+    public static CallReason Queued { get; } =
+        new("the call only queues the message, which a long outage or a restart loses", ReasonKind.NotAwaited);
+
     public static CallReason Handled { get; } =
         new("its failure is handled, and the work continues without it", ReasonKind.Handled);
 

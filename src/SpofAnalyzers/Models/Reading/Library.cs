@@ -44,8 +44,7 @@ internal sealed class Library
     public MemberGroup[] ConnectMethods { get; init; } = [];
 
     /// <summary>
-    /// Full names, without arity, of the exceptions that remote calls throw when the server refuses the connection. Empty if
-    /// unknown.
+    /// Full names, without arity, of the exceptions that remote calls can throw during an outage. Empty if unknown.
     /// </summary>
     public string[] Exceptions { get; init; } = [];
 
@@ -75,6 +74,9 @@ internal sealed class Library
 
     /// <summary>Names of the enumeration members that, as an argument, make a remote call ignore its failure.</summary>
     public string[] FireAndForgetFlags { get; init; } = [];
+
+    /// <summary>Names of the remote calls that only queue a message in memory, and so return during an outage.</summary>
+    public string[] QueuingMethods { get; init; } = [];
 
     /// <summary>The members with which code waits until a majority of a cluster has stored a write.</summary>
     public MemberGroup[] MajorityAcknowledgments { get; init; } = [];

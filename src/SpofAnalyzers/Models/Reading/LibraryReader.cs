@@ -114,6 +114,7 @@ internal static class LibraryReader
             HttpHandlerMethods = ReadNames(fields, "httpHandlerMethods"),
             ConnectionStateProperties = ReadNames(fields, "connectionStateProperties"),
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
+            QueuingMethods = ReadNames(fields, "queuingMethods"),
             ReadMethods = ReadNames(fields, "readMethods"),
             LockMethods = ReadNames(fields, "lockMethods"),
             LockFlags = ReadNames(fields, "lockFlags"),
@@ -379,6 +380,7 @@ internal static class LibraryReader
         )
         {
             Seconds = fields.GetNonNegativeInteger("seconds"),
+            SecondsSince = fields.GetObject("secondsSince", ReadMinimumVersion),
             ConnectionOption = fields.GetString("connectionOption"),
             RequiresSingleOpening = fields.GetBoolean("whenOpenedOnce"),
             UnlessErrorCode = fields.GetString("unlessErrorCode"),

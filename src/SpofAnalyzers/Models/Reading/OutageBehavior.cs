@@ -24,6 +24,9 @@ internal sealed record RecoveryModel(UsageCondition Condition, string After, str
     /// <summary>The time until the client recovers; null if it does not recover until its process restarts.</summary>
     public int? Seconds { get; init; }
 
+    /// <summary>The first version that recovers after <see cref="Seconds"/>; null if all versions do.</summary>
+    public MinimumPackageVersion? SecondsSince { get; init; }
+
     /// <summary>The event that ends the effect, as a clause; null if that is a delay or a restart of the client.</summary>
     public string? Until { get; init; }
 

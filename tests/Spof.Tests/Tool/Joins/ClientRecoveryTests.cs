@@ -32,6 +32,37 @@ public sealed class ClientRecoveryTests
     }
 
     [Theory]
+    [InlineData("Npgsql@9.0.0", "for about 1 hour")]
+    [InlineData("Npgsql@8.0.5", "no time limit before Npgsql 9")]
+    [InlineData("Npgsql.DependencyInjection@10.0.3", "for about 1 hour")]
+    [InlineData("Npgsql.DependencyInjection@8.0.5", "no time limit before Npgsql 9")]
+    [InlineData("Npgsql", "no time limit before Npgsql 9")]
+    public async Task A_pooled_connection_has_a_lifetime_only_since_Npgsql_9(string package, string duration)
+    {
+        const string Template = """
+            resource "aws_rds_cluster" "loans" { engine = "aurora-postgresql" }
+            resource "aws_rds_cluster_instance" "loans" {
+              count              = 2
+              cluster_identifier = aws_rds_cluster.loans.id
+            }
+            resource "aws_ecs_task_definition" "desk" {
+              container_definitions = jsonencode([{
+                image       = "acme/desk"
+                environment = [{ name = "Loans", value = "Host=${aws_rds_cluster.loans.endpoint}" }]
+              }])
+            }
+            resource "aws_ecs_service" "desk" { task_definition = aws_ecs_task_definition.desk.arn }
+            """;
+        const string Route = """app.MapGet("/", () => new NpgsqlConnection(app.Configuration["Loans"]).OpenAsync());""";
+        var system = new SmallSystem()
+            .AddFile("main.tf", Template)
+            .AddUsings("desk", "Npgsql")
+            .AddProgram("desk", "", Route, "", package);
+
+        Assert.Contains(duration, (await system.GetFindingAsync("SPOF7024"))?.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("", true)]
     [InlineData("client.DisconnectedAsync += async _ => Console.WriteLine(1);", true)]
     [InlineData("client.DisconnectedAsync += _ => client.ConnectAsync(options);", false)]
