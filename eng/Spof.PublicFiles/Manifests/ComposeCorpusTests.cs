@@ -2,7 +2,7 @@ using Spof.Model;
 
 namespace Spof.PublicFiles.Manifests;
 
-/// <summary>Reads public systems. The expected numbers were counted manually in their files.</summary>
+/// <summary>Reads public systems. The expected numbers are model-labelled from their files.</summary>
 public class ComposeCorpusTests
 {
     [Fact]

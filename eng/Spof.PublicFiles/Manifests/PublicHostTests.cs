@@ -11,7 +11,7 @@ public sealed class PublicHostTests(ITestOutputHelper output)
     private static readonly string OracleFolder = Checkout.GetPath("eng", "oracles", "app-model");
 
     [Fact]
-    public void Public_AppHosts_match_the_manually_reviewed_facts()
+    public void Public_AppHosts_match_the_model_labelled_facts()
     {
         var clones = Environment.GetEnvironmentVariable("SPOF_REPOSITORIES");
         Assert.SkipWhen(clones is null, "Set SPOF_REPOSITORIES to a folder of clones.");
