@@ -96,7 +96,11 @@ internal static class DeploymentFindingRefiner
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }
             let reachability = GetReachability(configured, program, witnesses)
-            select (program.Component!.Id, Reachability: reachability, Blocker: premises.CreateBlocker(finding));
+            let blocker = premises.CreateBlocker(finding) with
+            {
+                UnknownReason = FindUnknownKeySharingReason(finding, program),
+            }
+            select (program.Component!.Id, Reachability: reachability, Blocker: blocker);
         var blockersById = blockers
             .DistinctBy(b => (b.Id, b.Reachability, b.Blocker.Key))
             .ToLookup(b => (b.Id, b.Reachability), b => b.Blocker);
@@ -208,6 +212,15 @@ internal static class DeploymentFindingRefiner
             return isActive is null ? reportedFinding : null;
         }
 
+        // Keys that the platform may share are a note, but they also keep a second instance from being added.
+        if (minInstances <= 1 && FindUnknownKeySharingReason(deferred.Finding, program) is { } reason)
+        {
+            return (reportedFinding ?? deferred.Finding) with
+            {
+                Mitigation = $"it is unknown whether the platform shares the keys: {reason}",
+            };
+        }
+
         var path = deferred.SharedPath;
         if (deferred.Connection is { } connection && setting is not null)
         {
@@ -258,6 +271,9 @@ internal static class DeploymentFindingRefiner
 
     private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
         finding.Properties.UsesDefaultKeys && program.Workload.Cloud is { SharesDataProtectionKeys: true };
+
+    private static string? FindUnknownKeySharingReason(CodeFinding finding, ProgramDeployment program) =>
+        finding.Properties.UsesDefaultKeys ? program.Workload.Cloud?.UnknownKeySharingReason : null;
 
     private static CodeFinding? AddMitigation(CodeFinding? finding, string? path, ProgramDeployment program)
     {

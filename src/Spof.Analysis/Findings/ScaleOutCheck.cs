@@ -247,6 +247,7 @@ internal sealed class ScaleOutCheck(SystemModel system)
             { Kind: ScaleOutBlockerKind.Migration } => "Two instances would migrate or seed the database at the same time.",
             { Kind: ScaleOutBlockerKind.Identity } => $"A second instance would also use {blocker.Name}.",
             { Kind: ScaleOutBlockerKind.Timer } => $"A second instance would repeat the timer of {blocker.Name}.",
+            { UnknownReason: { } unknown } => $"A second instance may not share {blocker.Name}: {unknown}.",
             { Accesses: [var write, var read] } =>
                 $"A second instance would not share {blocker.Name}, which {write} writes and {read} reads.",
             _ => $"A second instance would not share {blocker.Name}.",

@@ -13,9 +13,6 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
     public const string OtherScannersProperty = "otherScanners";
 
-    /// <summary>The check for a quota that normal use exhausts. The outage lasts for hours, so it also matters at startup.</summary>
-    private const string QuotaConcept = "paas.request-quota";
-
     private readonly OutageFinder _outages = new(analysis);
 
     private readonly HashSet<string> _reportedNodeIds =
@@ -34,13 +31,16 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
         let dependents = FindDependents(component, Modes.Serving)
         from check in component.Checks
-        let entryPoints = check.Concept == QuotaConcept ? FindDependents(component, Modes.All) : dependents
+        let entryPoints = IsAboutQuota(check) ? FindDependents(component, Modes.All) : dependents
         group (Component: component, EntryPoints: entryPoints) by (Check: check, Owner: GetOwnerId(component, check)) into copies
         select CreateFinding(
             copies.First().Component,
             copies.Key.Check,
             [.. copies.SelectMany(copy => copy.EntryPoints).DistinctBy(entryPoint => entryPoint.Id)]
         );
+
+    /// <summary>Normal use exhausts these quotas. The outage lasts for hours or days, so it also matters at startup.</summary>
+    private static bool IsAboutQuota(ConceptCheck check) => check.Concept is "paas.request-quota" or "db.compute-quota";
 
     /// <summary>Returns the same ID for all copies of an ingress route, which has one for each group of routes behind it.</summary>
     private static string GetOwnerId(Component component, ConceptCheck check) =>
@@ -83,7 +83,7 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         check.Kind switch
         {
             CheckKind.WrongPort or CheckKind.MissingSessionAffinity or CheckKind.LostInPublishing => new(FindingEffect.LostWork),
-            _ when check.Concept == QuotaConcept => new(FindingEffect.LostWork),
+            _ when IsAboutQuota(check) => new(FindingEffect.LostWork),
             _ when check.IsAboutRedundancy() => new(FindingEffect.ReducedAvailability)
             {
                 Mitigation = FindMitigation(component, check),

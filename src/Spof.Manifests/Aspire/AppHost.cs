@@ -48,6 +48,10 @@ internal sealed partial class AppHost
 
     public ProgramSyntaxIndex Source { get; }
 
+    /// <summary>Gets the major and minor version of the Aspire SDK; null if the AppHost's own file does not state it.</summary>
+    public Version? SdkVersion =>
+        Version.TryParse(GetSdkVersionRegex().Match(File.Text).Groups["version"].Value, out var version) ? version : null;
+
     /// <summary>
     /// Returns the project file for a metadata type such as <c>Projects.Shop_Api</c>, or null if it is unknown. The file may be
     /// outside the scanned folder, where the code reader can still find it.
@@ -128,6 +132,9 @@ internal sealed partial class AppHost
 
     [GeneratedRegex(@"\W")]
     private static partial Regex GetNonIdentifierCharacterRegex();
+
+    [GeneratedRegex(@"Aspire\.AppHost\.Sdk\W+(Version\W+)?(?<version>\d+\.\d+)")]
+    private static partial Regex GetSdkVersionRegex();
 
     [GeneratedRegex("IResourceBuilder|IDistributedApplicationBuilder")]
     private static partial Regex GetHostingApiRegex();

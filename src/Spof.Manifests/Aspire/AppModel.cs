@@ -249,7 +249,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         }
 
         Resources.Add(resource);
-        AzureProvisioning.InitializeInfrastructure(resource);
+        AzureProvisioning.InitializeInfrastructure(resource, this);
         return resource;
     }
 

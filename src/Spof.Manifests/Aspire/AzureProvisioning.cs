@@ -7,17 +7,15 @@ namespace Spof.Manifests.Aspire;
 internal static class AzureProvisioning
 {
     /// <summary>Creates the provisioning object of a resource with Aspire's default values.</summary>
-    public static void InitializeInfrastructure(AppResource resource)
+    public static void InitializeInfrastructure(AppResource resource, AppModel model)
     {
         resource.Members[nameof(resource.Infrastructure)] = new InterpretedObject(
             resource.Integration.ProvisioningClass
         ).InitializeMembers(("BicepIdentifier", resource.Name.Replace('-', '_')));
-        foreach (var setting in resource.Integration.ProvisioningDefaults)
+        SetDefaults(resource, resource.Integration.ProvisioningDefaults);
+        if (resource.Parent is not null)
         {
-            // "Sku.Name=Basic" splits into the path of the owning object, the property name and the value.
-            var segments = setting.Split('.', '=');
-            var owner = segments[..^2].Aggregate(resource.Infrastructure, (parent, name) => parent.GetOrCreateMemberObject(name));
-            owner.Members[segments[^2]] = BaseClassLibraryEmulator.ParseScalar(segments[^1]);
+            SetDefaults(resource, resource.Integration.ChildDefaults, FindUnknownChildDefault(resource, model));
         }
 
         var listMembers = resource
@@ -69,6 +67,23 @@ internal static class AzureProvisioning
                 _ => value,
             }
         );
+
+    private static void SetDefaults(AppResource resource, string[] settings, Value? replacement = null)
+    {
+        foreach (var setting in settings)
+        {
+            // "Sku.Name=Basic" splits into the path of the owning object, the property name and the value.
+            var segments = setting.Split('.', '=');
+            var owner = segments[..^2].Aggregate(resource.Infrastructure, (parent, name) => parent.GetOrCreateMemberObject(name));
+            owner.Members[segments[^2]] = replacement ?? BaseClassLibraryEmulator.ParseScalar(segments[^1]);
+        }
+    }
+
+    /// <summary>Returns an unknown value if the SDK is older than the defaults. The packages of the AppHost may be newer.</summary>
+    private static Value? FindUnknownChildDefault(AppResource resource, AppModel model) =>
+        resource.Integration.ChildDefaultsSince is { } since && model.Host.SdkVersion is { } sdk && sdk < since
+            ? model.Interpreter.CreateUnknown($"that is the default since Aspire {since}, and the AppHost uses the SDK {sdk}")
+            : null;
 
     /// <summary>Returns true if an object stands for a list, which stores its items as members named "0", "1" and so on.</summary>
     private static bool IsList(InterpretedObject instance) => instance.Members.ContainsKey("0");

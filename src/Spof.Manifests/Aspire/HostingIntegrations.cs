@@ -37,6 +37,12 @@ internal sealed record HostingIntegration(ResourceKind Kind, string? Type = null
     /// <summary>The values that Aspire sets on that class, in the form <c>Sku.Name=Basic</c>.</summary>
     public string[] ProvisioningDefaults { get; init; } = [];
 
+    /// <summary>The further values that Aspire sets for a child of the resource, such as a database, in the same form.</summary>
+    public string[] ChildDefaults { get; init; } = [];
+
+    /// <summary>The first version of Aspire that sets the <see cref="ChildDefaults"/>; null if all versions do.</summary>
+    public Version? ChildDefaultsSince { get; init; }
+
     /// <summary>The name of the method that adds the equivalent managed service, or null.</summary>
     public string? ManagedServiceMethod { get; init; }
 

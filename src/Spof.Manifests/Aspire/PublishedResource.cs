@@ -151,7 +151,22 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
                 : $"aspire:{environment.Name}";
         }
 
+        if (resource.IsProgram && publisher == AspirePublisher.AppService)
+        {
+            AddContainerToSite(properties.GetOrCreateMap("SiteConfig"));
+        }
+
         return new(Id, Id, type, resource.Name, resource.At, properties);
+    }
+
+    /// <summary>Adds what the App Service publisher sets: a custom container, and its variables as app settings.</summary>
+    private void AddContainerToSite(Value siteConfig)
+    {
+        var variables = resource.Environment.Members.Select(variable =>
+            Value.CreateMap(("Name", variable.Key), ("Value", AzureProvisioning.ToData(variable.Value, model.Interpreter)))
+        );
+        siteConfig.Entries["LinuxFxVersion"] = "SITECONTAINERS";
+        siteConfig.Entries["AppSettings"] = Value.CreateList(variables.Concat(siteConfig["AppSettings"].Items));
     }
 
     /// <summary>Creates the workload declaration for the resource.</summary>
@@ -318,11 +333,11 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         {
             return workload with
             {
-                // App Service shares the keys, and the publishers for Container Apps set autoConfigureDataProtection.
+                // The publishers for Container Apps set autoConfigureDataProtection.
                 Cloud = workload.Cloud! with
                 {
                     IsWorker = false,
-                    SharesDataProtectionKeys = true,
+                    SharesDataProtectionKeys = publisher != AspirePublisher.AppService || workload.Cloud.SharesDataProtectionKeys,
                 },
                 // The publisher derives the ingress from the endpoints of the project, which the app model does not show.
                 ScaleToZero = null,

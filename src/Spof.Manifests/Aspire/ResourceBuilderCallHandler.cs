@@ -362,8 +362,12 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
             case var name
                 when name.Split("As", 2) is ["" or "Publish", var service]
                     && HostingIntegrations.Find("Add" + service) is { Kind: ResourceKind.Cloud } managed:
-                resource.Integration = managed;
-                AzureProvisioning.InitializeInfrastructure(resource);
+                // These obsolete methods do not set the defaults of children.
+                resource.Integration = managed with { ChildDefaults = [] };
+                AzureProvisioning.InitializeInfrastructure(resource, model);
+                break;
+            case "WithDefaultAzureSku":
+                _interpreter.Branches.SetMember(resource.Infrastructure, "UseFreeLimit", new(false, call.At));
                 break;
             case "PublishAsKubernetesService":
                 var workloadType = resource.Integration.Type is null or "yarp" ? "Deployment" : "StatefulSet";

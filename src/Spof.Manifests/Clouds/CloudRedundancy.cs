@@ -160,6 +160,7 @@ internal sealed partial class CloudRedundancy(CatalogResource resource, Symbolic
             IsManaged = _isManaged,
             IsWorker = resource["worker"].Data is true,
             SharesDataProtectionKeys = resource["shares_keys"].Data is true,
+            UnknownKeySharingReason = resource["shares_keys"].Unknown?.Reason,
             IsVirtualMachine = !resource["script"].IsNull,
             IsGlobal = resource["global"].Data is true,
             HostPattern = resource["published"].Text,

@@ -31,6 +31,10 @@ public sealed record CloudService(string Type)
     [JsonIgnore]
     public bool SharesDataProtectionKeys { get; init; }
 
+    /// <summary>The reason why it is unknown whether the platform shares those keys; null if that is known.</summary>
+    [JsonIgnore]
+    public string? UnknownKeySharingReason { get; init; }
+
     /// <summary>
     /// A host name pattern of this service, used to look up its published availability; null if the catalog has none.
     /// </summary>

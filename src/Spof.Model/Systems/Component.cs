@@ -273,6 +273,10 @@ public sealed record ScaleOutBlocker(string Name, ScaleOutBlockerKind Kind = Sca
     [JsonIgnore]
     public string? Fix { get; init; }
 
+    /// <summary>The reason why it is unknown whether instances share it; null if they do not, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public string? UnknownReason { get; init; }
+
     /// <summary>Identifies it within a program. Work needs a lock in each place, whereas data is moved once.</summary>
     [JsonIgnore]
     public string Key => Kind is ScaleOutBlockerKind.Timer or ScaleOutBlockerKind.Migration ? $"{Name} {At}" : Name;

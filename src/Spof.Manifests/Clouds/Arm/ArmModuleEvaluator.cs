@@ -326,6 +326,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         var body = Evaluate(new ObjectExpression([.. properties]), scope);
         body.Entries["name"] = Symbols.InferUnknownFromPlaceholders(new(RepositoryPath.GetFileName(name), body["name"].At));
         body.Entries["parent"] = AzureResourceIds.GetParentKey(key);
+        body.Entries["apiVersion"] = body["apiVersion"].DefaultIfNull(resource.ApiVersion);
         body.Entries["scope"] = body["scope"].IsObject ? FindMember(body["scope"], "id") ?? Value.Null : body["scope"];
         var unknownInName = Symbols
             .FindSymbols(body["name"].Text)

@@ -53,6 +53,9 @@ internal sealed class ArmResourceDeclaration(string symbol, string type, ArmReso
 
     public bool IsModule => type.Equals(ArmTemplate.DeploymentType, StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>Gets the API version that follows the type in Bicep; null in ARM JSON, where it is a property of the body.</summary>
+    public string? ApiVersion { get; init; }
+
     public bool IsExisting { get; init; }
 
     public LoopClause? Loop { get; set; }

@@ -263,6 +263,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         var resource = new ArmResourceDeclaration(qualifiedSymbol, type, parent, at)
         {
             ModuleSource = isModule ? typeOrSource : null,
+            ApiVersion = isModule ? null : typeOrSource.Split('@').ElementAtOrDefault(1),
             IsExisting = isExisting,
             Loop = loop,
             Condition = new CallExpression("&&", parent?.Condition ?? new LiteralExpression(true), condition),

@@ -252,7 +252,11 @@ public sealed class AppHostTests
         "PostgreSqlFlexibleServer",
         "Sku.Tier = Tiers.GeneralPurpose; r.HighAvailability = new() { Mode = Modes.ZoneRedundant }"
     )]
-    [InlineData("AddAzureRedis", "RedisResource", "Sku.Name = RedisSkuName.Standard")]
+    [InlineData(
+        "AddAzureRedis",
+        "RedisResource",
+        "Sku.Name = RedisSkuName.Standard; r.ZonalAllocationPolicy = Policies.Automatic"
+    )]
     [InlineData("AddAzureSqlServer", "SqlDatabase", "IsZoneRedundant = true")]
     [InlineData("AddAzureStorage", "StorageAccount", "Sku = new StorageSku { Name = StorageSkuName.StandardZrs }")]
     [InlineData("AddAzureCosmosDB", "CosmosDBAccount", "Locations[0].Value.IsZoneRedundant = true")]

@@ -14,6 +14,8 @@ service "App Service plan" {
   instances = this.managed ? 2 : max(this.count, this.zonal ? 2 : 1)
   most      = this.scaler.most ?? maximum_elastic_worker_count
   per_site  = per_site_scaling_enabled ?? per_site_scaling
+  elastic   = is(this.sku, "EP1", "EP2", "EP3") || (premium_plan_auto_scale_enabled ?? elastic_scale_enabled) == true
+  apps      = users("App Service", "plan")
   label     = label()
 }
 
@@ -25,7 +27,7 @@ service "autoscale setting" {
 }
 
 service "App Service" {
-  source = "Guide (2025-10-31): an app runs on all instances of its plan."
+  source = "Guide (2025-10-31): an app runs on all instances of its plan. Functions Premium plan (2025-12-15): on an elastic plan, an app keeps its always-ready instances. The default keys are files in /home, which the instances of a container share only with persistent storage; reports on its default disagree (MicrosoftDocs/azure-docs 121994 and 128147)."
   type "azurerm_linux_web_app" "azurerm_windows_web_app" "azurerm_app_service" {}
   type "azurerm_linux_function_app" "azurerm_windows_function_app" "azurerm_function_app" "azurerm_function_app_flex_consumption" { is_function = true }
   type "Microsoft.Web/sites" {
@@ -36,6 +38,7 @@ service "App Service" {
     connections = all([for c in this.config.connection_strings : { name = c.name, value = c.connection_string }], this.parts.connections)
     image       = first(regexall("DOCKER\\|(.+)", first(this.config.linux_fx_version) ?? ""))
     always_on   = any(this.config.always_on)
+    has_image   = has(known(kind), "container") || this.has_image_stack
     checks      = { "paas.auto-heal" = this.is_function ? null : any(this.config.auto_heal_enabled) || given(this.config.health_check_path) }
   }
   kind        = "Workload"
@@ -47,18 +50,30 @@ service "App Service" {
   image       = site_config.application_stack.docker_image_name
   always_on   = site_config.always_on != false
   managed     = this.plan.managed
-  instances   = this.plan.per_site ? min(this.plan.instances, this.config.worker_count, this.config.number_of_workers) : this.plan.instances
+  on_plan     = this.plan.per_site ? min(this.plan.instances, this.config.worker_count, this.config.number_of_workers) : this.plan.instances
+  instances   = this.always_ready == null ? this.on_plan : max(this.always_ready, this.on_plan)
   most        = this.plan.most
-  shared_host = this.plan.instances == 1 ? this.plan.label : null
+  shared_host = max(this.plan.instances, known(this.plan.apps.always_ready)) == 1 ? this.plan.label : null
   zones       = this.plan.zonal && !any([for s in known(this.plan.sku) : is(s, "B1", "B2", "B3", "S1", "S2", "S3")]) ? 3 : null # These tiers cannot be zone redundant.
   containers  = { image = this.image, env = all(this.env, users("service connection", "program").env, [for c in this.connections : { name = "ConnectionStrings__${c.name}", value = c.value }]) }
   azd_service = tags["azd-service-name"]
-  shares_keys = true
   grants      = all(users("grant", "holder").scope, mentioned(identity.identity_ids, identity.user_assigned_identities).grants)
   hosts       = "${this.name}.azurewebsites.net"
   worker      = this.is_function == true
   affinity    = client_affinity_enabled
   public      = !this.worker && public_network_access_enabled != false && public_network_access != "Disabled"
+
+  elastic_minimum = max(this.config.elastic_instance_minimum, this.config.minimum_elastic_instance_count)
+  always_ready    = this.elastic_minimum != null && this.plan.elastic ? this.elastic_minimum : null
+
+  stack           = site_config.application_stack
+  has_image_stack = any([for v in all(this.config.linux_fx_version, this.config.windows_fx_version) : is(first(split("|", v)), "DOCKER", "COMPOSE", "SITECONTAINERS")])
+  has_image       = any([for name in [this.stack.docker_image_name, this.stack.docker_image, this.stack.docker_container_name, this.stack.docker] : name != null]) || this.has_image_stack
+  storage         = last(named(this.env, "name", "WEBSITES_ENABLE_APP_SERVICE_STORAGE").value)
+  home_is_shared  = is(this.storage ?? unknown("WEBSITES_ENABLE_APP_SERVICE_STORAGE is not set, and its default for a container is disputed"), "true", "1")
+  # A pipeline can deploy a container to an app that declares none.
+  shares_keys     = this.has_image ? this.home_is_shared : is("false", known(this.storage)) ? unknown("WEBSITES_ENABLE_APP_SERVICE_STORAGE is false, and the app may run a container") : true
+
   checks = {
     "paas.instance-count"  = this.redundant
     "paas.zone-redundancy" = this.redundant && this.plan.sku != "Y1" ? this.spread : null
@@ -291,8 +306,12 @@ service "SQL server" {
 }
 
 service "SQL Database" {
-  source = "High availability of SQL Database (2025-10-21): every tier fails over inside one datacenter; zone redundancy is asked for."
-  type "azurerm_mssql_database" "azurerm_sql_database" "Microsoft.Sql/servers/databases" {}
+  source = "High availability of SQL Database (2025-10-21): every tier fails over inside one datacenter; zone redundancy is asked for. Free offer (2026-03-10): a serverless database pauses after 100,000 vCore seconds in a month, unless further use is billed."
+  type "azurerm_mssql_database" "azurerm_sql_database" {}
+  type "Microsoft.Sql/servers/databases" {
+    is_free = use_free_limit == true && has(sku.name ?? "GP_S", "GP_S")
+    checks  = { "db.compute-quota" = !this.is_free || free_limit_exhaustion_behavior == "BillOverUsage" }
+  }
   kind       = is("master", known(name)) ? null : "Database"
   published  = "*.database.windows.net"
   technology = "SQL Server"
@@ -383,14 +402,18 @@ service "MongoDB cluster" {
 }
 
 service "Cache for Redis" {
-  source = "High availability for Azure Cache for Redis (2024-08-05): Basic is one node; Standard and Premium are two, which a new cache spreads over zones."
-  type "azurerm_redis_cache" "Microsoft.Cache/redis" {}
+  source = "High availability for Azure Cache for Redis (2024-08-05): Basic is one node; Standard and Premium are two. Zone redundancy (2024-11-15): a cache that is created with API version 2024-11-01 or later is spread over zones by default."
+  type "azurerm_redis_cache" { default_zones = unknown("Azure spreads it over zones only if the provider created it with API version 2024-11-01 or later") }
+  type "Microsoft.Cache/redis" {
+    api_date      = tonumber(replace(substr(api_version ?? "0", 0, 10), "-", ""))
+    default_zones = this.api_date >= 20241101 ? 3 : unknown("'zonalAllocationPolicy' is not set, and is 'Automatic' by default only from API version 2024-11-01")
+  }
   kind          = "Cache"
   published     = "*.redis.cache.windows.net"
   technology    = "Redis"
   instances     = (sku_name ?? sku.name) == "Basic" ? 1 : max(replicas_per_primary ?? replicas_per_master ?? 1, 1) + 1
   replication   = "standby"
-  zones         = zones_of(zones) ?? (zonal_allocation_policy == "NoZones" ? null : 3)
+  zones         = zones_of(zones) ?? (zonal_allocation_policy == "NoZones" ? null : zonal_allocation_policy == "Automatic" || !this.redundant ? 3 : this.default_zones)
   hosts         = "${this.name}.redis.cache.windows.net"
   checks        = { "cache.sku" = this.redundant, "cache.multi-az" = this.redundant ? this.spread : null }
   fix_instances = "Choose the Standard or Premium tier, which has a replica with automatic failover, or add a fallback for the cache."

@@ -62,7 +62,7 @@ defaults {
   dapr_components = null
   # The name of the service in azure.yaml.
   azd_service     = null
-  # True if the platform gives all instances the same ASP.NET Core Data Protection keys.
+  # Whether the platform gives all instances the same ASP.NET Core Data Protection keys. It can be unknown.
   shares_keys     = false
 
   # Checks and fixes

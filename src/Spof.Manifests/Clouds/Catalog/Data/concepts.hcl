@@ -409,6 +409,13 @@ concept "paas.request-quota" {
   peers   = "psrule-azure:Azure.AppConfig.SKU"
 }
 
+concept "db.compute-quota" {
+  kind    = "NonProductionTier"
+  problem = "uses the free offer, which pauses it until the next month after a quota"
+  fix     = "Set 'freeLimitExhaustionBehavior' to 'BillOverUsage', or in an AppHost call 'WithDefaultAzureSku'. The database is then billed."
+  peers   = ""
+}
+
 concept "k8s.control-plane-ha" {
   kind    = "NonProductionTier"
   problem = "has a single-zone or free-tier control plane"

@@ -70,7 +70,7 @@ service "Application" {
     technology  = "App Service"
     hosts       = "${this.name ?? ""}.azurewebsites.net"
     public      = !this.worker
-    shares_keys = true
+    shares_keys = !is("false", known(named(this.own_env, "name", "WEBSITES_ENABLE_APP_SERVICE_STORAGE").value))
     # A module without a plan that gets the name of an app from another module configures that app.
     stands_for  = given(inputs(".*(plan|server_farm|asp)(_\\w+)?")) == true ? null : [for app in mentioned(input("(app|app_service|web_?app|site)_name")) : app if app != this && is(app.technology, "App Service")]
     kind        = given(this.stands_for) == true ? null : "Workload"
@@ -90,7 +90,9 @@ service "Application" {
   least     = input("(enable_)?auto_?scal(ing|e)(_enabled)?") == false ? null : input("<least>")
   count     = this.least != null ? max(this.least, 1) : input("<count>")
   managed   = this.plan.managed == true
-  instances = (is(0, known(this.count)) ? null : this.count) ?? this.plan.instances ?? unknown("no input of its module sets the number of instances")
+  ready     = input("(\\w+_)?(elastic_instance_minimum|minimum_elastic_instance_count)")
+  on_plan   = this.ready != null && this.plan.elastic == true ? max(this.ready, this.plan.instances) : this.plan.instances
+  instances = (is(0, known(this.count)) ? null : this.count) ?? this.on_plan ?? unknown("no input of its module sets the number of instances")
   most      = this.least != null ? input("<most>") : this.plan.most
   zones     = (this.plan.zonal ?? input("<zonal>") ?? unknown("its module is not in the scanned files")) ? 3 : null
   containers = {
@@ -122,6 +124,8 @@ service "App Service plan" {
   scaler    = first(users("autoscale setting", "target"))
   zonal     = input("<zonal>") ?? unknown("its module is not in the scanned files")
   managed   = is(this.sku, "Y1", "FC1")
+  elastic   = is(this.sku, "EP1", "EP2", "EP3")
+  apps      = users("App Service", "plan")
   instances = this.managed == true ? 2 : this.scaler.least ?? input("<least>", "<count>") ?? unknown("no input of its plan's module sets the number of instances")
   most      = this.scaler.most ?? input("<most>")
   label     = label()
