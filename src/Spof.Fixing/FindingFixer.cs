@@ -327,7 +327,10 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
                 $"{fix.Assumption} Confirm that in spof.yml (see 'spof explain'), or add {consent}.",
                 PremisePolicy.FindRiskOfFix(finding)!.At
             ),
-            [var edit] => new($"{edit.UnsafeReason} To {edit.Summary} anyway, add {consent}.", FindFirstChangedLine(edit)),
+            [var edit] => new(
+                $"{fix.Assumption} {edit.UnsafeReason} To {edit.Summary} anyway, add {consent}.".TrimStart(),
+                FindFirstChangedLine(edit)
+            ),
             _ => new($"{unsafeSteps.Count} of its {fix.Steps.Length} steps are unsafe. To allow them, add {consent}."),
         };
     }
