@@ -84,8 +84,8 @@ public sealed class PackageCatalogTests
     {
         using var shop = CreateShop()
             .AddPackageFile("contoso.spof/1.0.0/spof/Old.spof.catalog.json", CreateCatalog("old"))
-            .AddPackageFile("contoso.spof/1.5.0/spof/New.spof.catalog.json", CreateCatalog("restored"))
-            .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("contoso.spof/1.5.0"));
+            .AddPackageFile("contoso.spof/1.5.0/spof/New.spof.catalog.json", CreateCatalog("restored"));
+        shop.AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile(shop, "contoso.spof/1.5.0"));
         Assert.Equal("restored", await GetCategoryAsync(shop));
     }
 
@@ -94,8 +94,8 @@ public sealed class PackageCatalogTests
     {
         using var shop = CreateShop("")
             .AddPackageFile("keep.txt", "")
-            .AddFileOutsideRoot("spof/Contoso.spof.catalog.json", CreateCatalog("outside"))
-            .AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile("../outside"));
+            .AddFileOutsideRoot("spof/Contoso.spof.catalog.json", CreateCatalog("outside"));
+        shop.AddFile("src/Shop/obj/project.assets.json", CreateAssetsFile(shop, "../outside"));
         Assert.Null(await GetCategoryAsync(shop));
     }
 
@@ -181,11 +181,12 @@ public sealed class PackageCatalogTests
         Assert.Null(await GetCategoryAsync(shop));
     }
 
-    private static string CreateAssetsFile(string path) =>
+    private static string CreateAssetsFile(Repository shop, string path) =>
         $$"""
             {
               "targets": { "net10.0": { "Contoso.Spof/1.5.0": { "type": "package" } } },
-              "libraries": { "Contoso.Spof/1.5.0": { "type": "package", "path": "{{path}}" } }
+              "libraries": { "Contoso.Spof/1.5.0": { "type": "package", "path": "{{path}}" } },
+              "packageFolders": { {{System.Text.Json.JsonSerializer.Serialize(shop.Packages)}}: {} }
             }
             """;
 }

@@ -51,7 +51,7 @@ public sealed class RestoreTests
             Path.Combine(repository.Packages, "acme.client", "1.0.0"),
             Path.Combine(repository.Outside, "feed", "acme.client.1.0.0.nupkg")
         );
-        Directory.Delete(Path.Combine(repository.Packages, "acme.client"), recursive: true);
+        Directory.Delete(repository.Packages, recursive: true);
         return repository;
     }
 
@@ -82,8 +82,8 @@ public sealed class RestoreTests
         Assert.Equal([("One", 1), ("Three", 0), ("Two", 0)], GetPackages(model));
         Assert.Equal(
             [
-                "Three/Three.csproj:1 --restore: restore failed for this project (NU1503); only local packages are used.",
-                "Two/Two.csproj:1 --restore: restore failed for this project (NU1102); only local packages are used.",
+                "Three/Three.csproj:1 --restore: restore failed for this project (NU1503); some packages may be missing.",
+                "Two/Two.csproj:1 --restore: restore failed for this project (NU1102); some packages may be missing.",
             ],
             model.Gaps.Where(g => g.IsError).Select(g => $"{g.At} {g.Reason}")
         );

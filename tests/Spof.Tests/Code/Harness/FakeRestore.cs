@@ -51,12 +51,12 @@ internal static class FakeRestore
             var path = $"{request.Id}/{version}".ToLowerInvariant();
             var package = Path.Join(folder, path);
             var nuspec = Path.Join(package, request.Id.ToLowerInvariant() + ".nuspec");
-            if (!seen.Add(request.Id) || !File.Exists(nuspec))
+            if (!seen.Add(request.Id) || !Directory.Exists(package))
             {
                 continue;
             }
 
-            var manifest = XDocument.Load(nuspec);
+            var manifest = File.Exists(nuspec) ? XDocument.Load(nuspec) : new();
             var dependencies = GetGroup(manifest, "dependencies", framework)
                 .Select(item => (Id: item.Attribute("id")!.Value, Range: item.Attribute("version")?.Value))
                 .ToList();

@@ -67,9 +67,8 @@ public sealed class CorrectionTests : IDisposable
         Assert.Equal("replicas: 1", Read("chart/values.yaml"));
 
         await AnswerAsync("desk", "is production", "confirm");
-        await RunAsync("fix", "--write");
 
-        Assert.Equal("replicas: 2", Read("chart/values.yaml"));
+        Assert.DoesNotContain("The edit assumes that", await RunAsync("fix", "--unsafe"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -92,7 +91,7 @@ public sealed class CorrectionTests : IDisposable
         }
 
         Assert.Equal(!isFixed, (await RunAsync("scan")).Contains("shared store", StringComparison.Ordinal));
-        await RunAsync("fix", "--write");
+        await RunAsync("fix", "--unsafe", "--write");
         Assert.Equal(isFixed, Read("k8s/desk.yaml").Contains("replicas: 2", StringComparison.Ordinal));
     }
 
@@ -157,9 +156,9 @@ public sealed class CorrectionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", 2)]
-    [InlineData("""app.UseMiddleware(Type.GetType(app.Configuration["Middleware"]));""", 1)]
-    public async Task A_class_that_may_be_loaded_by_name_blocks_a_second_instance(string registration, int replicas)
+    [InlineData("", false)]
+    [InlineData("""app.UseMiddleware(Type.GetType(app.Configuration["Middleware"]));""", true)]
+    public async Task A_class_that_may_be_loaded_by_name_is_a_doubt_about_a_second_instance(string registration, bool isDoubted)
     {
         const string Uploads = """
             class Uploads(RequestDelegate next, IWebHostEnvironment host)
@@ -173,9 +172,9 @@ public sealed class CorrectionTests : IDisposable
             .AddProgram("desk", "", registration + SmallSystemParts.Plain, Uploads)
             .WriteTo(_folder, "");
 
-        await RunAsync("fix", "--write");
+        var output = await RunAsync("fix");
 
-        Assert.Contains($"replicas: {replicas}", Read("k8s/desk.yaml"), StringComparison.Ordinal);
+        Assert.Equal(isDoubted, !output.Contains("A scan cannot show", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -37,9 +37,9 @@ public sealed class PublicAddressTests
         Assert.Contains(files, f => f.EndsWith("SPOF7001.md", StringComparison.Ordinal));
         Assert.Equal(
             [Properties],
-            files.Where(f =>
-                File.ReadAllText(f).Contains(address.Host + address.AbsolutePath, StringComparison.OrdinalIgnoreCase)
-            )
+            files
+                .Where(f => !f.Contains("Fixtures", StringComparison.Ordinal))
+                .Where(f => File.ReadAllText(f).Contains(address.Host + address.AbsolutePath, StringComparison.OrdinalIgnoreCase))
         );
     }
 

@@ -53,7 +53,8 @@ public sealed class CodeFixTests
 
         await commented.AssertBlockedAsync("A comment may explain");
         await commentedAbove.AssertBlockedAsync("A comment may explain");
-        await plain.WriteAsync();
+        await plain.AssertBlockedAsync("A scan cannot show");
+        await plain.WriteAsync("--unsafe");
 
         Assert.Contains("maxReplicas: 2", plain.Read("hpa.yaml"), StringComparison.Ordinal);
     }
@@ -63,7 +64,7 @@ public sealed class CodeFixTests
     {
         using var folder = Create("");
 
-        var fix = Assert.Single(await folder.WriteAsync())!;
+        var fix = Assert.Single(await folder.WriteAsync("--unsafe"))!;
 
         Assert.Equal(["web.yaml"], folder.ChangedPaths);
         Assert.DoesNotContain("not scanned", $"{fix["cautions"]}", StringComparison.Ordinal);
@@ -205,7 +206,7 @@ public sealed class CodeFixTests
             )
         );
 
-        await folder.WriteAsync("--notes", "SPOF7001");
+        await folder.WriteAsync("--unsafe", "--notes", "SPOF7001");
 
         Assert.Equal(
             AppHost.Replace("    .WithReference", "    .WithReplicas(2)\n    .WithReference"),

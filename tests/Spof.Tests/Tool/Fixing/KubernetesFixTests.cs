@@ -258,7 +258,8 @@ public sealed class KubernetesFixTests
     [Fact]
     public async Task The_reports_of_a_scan_show_the_same_edit()
     {
-        using var folder = Create(Deployment.Replace("replicas: 1", "replicas: 2"));
+        using var folder = Create(Deployment.Replace("replicas: 1", "replicas: 2"))
+            .Add("spof.yml", "rules: { SPOF7003: { level: warning } }");
 
         var sarif = await folder.RunAsync("scan", "--format", "sarif");
         var comment = await folder.RunAsync("scan", "--format", "comment");

@@ -28,7 +28,7 @@ public sealed class ProgramFixTests
             .AddUsings("desk", "Quartz")
             .Deploy("desk", 1);
 
-        Assert.Contains($"replicas: {replicas}", await FixAsync(system, "SPOF7001"), StringComparison.Ordinal);
+        Assert.Contains($"replicas: {replicas}", await FixAsync(system, "SPOF7001", "--unsafe"), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -112,10 +112,10 @@ public sealed class ProgramFixTests
             )
             .Deploy("db", 1, image: "postgres:17");
 
-    private static async Task<string> FixAsync(SmallSystem system, string ruleId)
+    private static async Task<string> FixAsync(SmallSystem system, params string[] options)
     {
         using var folder = system.WriteTo(new TemporaryFolder(), "");
-        await ShopFixture.RunAsync("fix", ruleId, "--write", "--path", folder.Root);
+        await ShopFixture.RunAsync(["fix", .. options, "--write", "--path", folder.Root]);
         return await File.ReadAllTextAsync(folder["k8s/desk.yaml"], TestContext.Current.CancellationToken);
     }
 }

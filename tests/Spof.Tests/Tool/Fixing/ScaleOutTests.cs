@@ -135,7 +135,10 @@ public sealed class ScaleOutTests
     {
         using var folder = Create(Database, GetShop + setup);
 
-        await folder.AssertBlockedAsync(reason, "SPOF7001");
+        var fix = await WriteAsync(folder);
+
+        Assert.Empty(folder.ChangedPaths);
+        Assert.Contains(reason, $"{fix["cautions"]}", StringComparison.Ordinal);
     }
 
     [Theory]
@@ -529,7 +532,7 @@ public sealed class ScaleOutTests
             packages: "Confluent.Kafka"
         );
 
-        var fix = await WriteAsync(folder);
+        var fix = await WriteAsync(folder, "--unsafe");
 
         Assert.Equal(isBlocked, $"{fix["reason"]}".Contains("Give each instance its own", StringComparison.Ordinal));
         Assert.Equal(isBlocked, folder.ChangedPaths.Length == 0);

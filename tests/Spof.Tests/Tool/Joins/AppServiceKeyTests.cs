@@ -115,7 +115,8 @@ public sealed class AppServiceKeyTests
         using var folder = new FixFolder(("main.tf", template));
         CreateDesk().WriteTo((path, content) => folder.Add(path, content));
 
-        var output = await folder.RunAsync("fix", "SPOF7001", "--unsafe", "--format", "json");
+        var output = await folder.RunAsync("fix", "SPOF7001", "--unsafe");
+        output = string.Join(' ', output.Split([' ', '\n', '\r'], StringSplitOptions.RemoveEmptyEntries));
 
         Assert.Contains(text, output, StringComparison.Ordinal);
         Assert.Equal(isChecked, output.Contains("was searched for", StringComparison.Ordinal));

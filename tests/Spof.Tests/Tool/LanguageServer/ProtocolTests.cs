@@ -192,20 +192,22 @@ public sealed class ProtocolTests : IDisposable
     [Fact]
     public async Task A_quick_fix_edits_the_unsaved_text()
     {
-        _shop.Write("Web/Web.csproj", ShopFixture.WebProject);
-        _shop.Write("Web/Program.cs", ShopFixture.WebProgram);
+        const string Template = """
+            resource "aws_db_instance" "orders" {
+              engine   = "postgres"
+              multi_az = false
+            }
+            """;
+        _shop.Write("main.tf", Template);
         await using var editor = await TestEditor.StartAsync(_shop.Folder);
-        await editor.OpenAsync(App);
-        await editor.EditAsync(App, "# A new first line\n" + ShopFixture.Manifest);
+        await editor.OpenAsync("main.tf");
+        await editor.EditAsync("main.tf", "# A new first line\n" + Template);
 
-        var action = (await editor.RequestAtAsync("textDocument/codeAction", App, WebReplicasLine + 1))![0]!;
+        var action = (await editor.RequestAtAsync("textDocument/codeAction", "main.tf", 4))![0]!;
 
-        var edit = action["edit"]!["changes"]![editor.GetUri(App)]![0]!;
-        Assert.StartsWith("Fix 'web': run 2 replicas", (string?)action["title"], StringComparison.Ordinal);
-        Assert.Equal(
-            (5, 12, "2"),
-            ((int)edit["range"]!["start"]!["line"]!, (int)edit["range"]!["start"]!["character"]!, (string?)edit["newText"])
-        );
+        var edit = action["edit"]!["changes"]![editor.GetUri("main.tf")]![0]!;
+        Assert.StartsWith("Fix 'orders': ", (string?)action["title"], StringComparison.Ordinal);
+        Assert.Equal((3, 13), ((int)edit["range"]!["start"]!["line"]!, (int)edit["range"]!["start"]!["character"]!));
     }
 
     [Fact]
