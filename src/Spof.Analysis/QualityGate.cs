@@ -97,7 +97,7 @@ public static class QualityGate
         // An outage or lost redundancy that the change causes is certain, so it fails the gate even if the scan is inconclusive.
         if (
             Array.Exists(activeFindings, f =>
-                f.RuleId is RuleIds.ChangeCausesOutage or RuleIds.ChangeRemovesRedundancy && f.Level >= failOn
+                f is { Rule.Subject: RuleSubject.Change, Basis: not PremiseBasis.Unknown } && f.Level >= failOn
             )
         )
         {
@@ -225,7 +225,7 @@ public static class QualityGate
     )
     {
         var prefix = hasBaseline ? "new " : "";
-        var failingFindings = activeFindings.Where(f => f.Level >= failOn && f.RuleId != RuleIds.ChangeAddsUnknown);
+        var failingFindings = activeFindings.Where(f => f.Level >= failOn && !AddsUnknown(f));
         var severityGroups = failingFindings.GroupBy(f => f.Level).OrderByDescending(group => group.Key);
         string[] counts =
         [
@@ -269,7 +269,7 @@ public static class QualityGate
         string[] names =
         [
             .. activeFindings
-                .Where(f => f is { RuleId: RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning })
+                .Where(f => AddsUnknown(f) && f.Level >= FindingLevel.Warning)
                 .Select(f => $"'{f.NodeName}'")
                 .Distinct(),
         ];
@@ -310,6 +310,9 @@ public static class QualityGate
 
         return null;
     }
+
+    private static bool AddsUnknown(Finding finding) =>
+        finding is { Rule.Subject: RuleSubject.Change, Basis: PremiseBasis.Unknown };
 }
 
 /// <summary>Specifies the decision of the quality gate.</summary>

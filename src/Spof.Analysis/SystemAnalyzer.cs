@@ -39,17 +39,26 @@ public static class SystemAnalyzer
         var isStateIgnored =
             IsTurnedOff(RuleIds.CriticalState) || rules.Contains(new(RuleIds.StateBlocksScaleOut, FindingLevel.None));
         var projects = isStateIgnored ? [.. system.Projects.Select(project => project with { State = [] })] : system.Projects;
-        system = CodeWitnesses.RemoveUnusedCode(
-            DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff)
-        );
-        return system with { CodeFindings = system.CodeFindings.RemoveAll(IsIgnoredState) };
+        system = DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff);
+        var uses = new UseIndex(system);
+        return system with
+        {
+            Projects = [.. projects.Select(RemoveUnusedState)],
+            CodeFindings = system.CodeFindings.RemoveAll(finding => IsIgnoredState(finding) || IsUnusedLibraryClient(finding)),
+        };
+
+        CodeProject RemoveUnusedState(CodeProject project) =>
+            project with
+            {
+                State = [.. project.State.Select(state => uses.FindState(project.Id, state)).OfType<StateHolder>()],
+            };
+
+        bool IsUnusedLibraryClient(CodeFinding finding) =>
+            finding.Properties.IsRegisteredByLibrary && uses.Find(finding)?.Usage == CodeUsage.Unreached;
 
         bool IsIgnoredState(CodeFinding finding) =>
-            CodePremises.IsAboutState(finding)
-            && (
-                IsTurnedOff(finding.RuleId)
-                || (isStateIgnored && finding is { RuleId: RuleIds.CriticalState, Properties.HoldsConnections: false })
-            );
+            (finding.Rule.IsAboutInstances && IsTurnedOff(finding.RuleId))
+            || (isStateIgnored && finding is { Rule.Subject: RuleSubject.Memory, Properties.HoldsConnections: false });
 
         bool IsTurnedOff(string ruleId) => SeverityPolicy.FindSetting(ruleId, rules) is { Level: FindingLevel.None };
     }

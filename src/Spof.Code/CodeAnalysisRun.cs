@@ -76,10 +76,6 @@ internal sealed class CodeAnalysisRun
         MarkServerProjects(order);
         ExtractFacts(order);
         LibraryClientFilter.RemoveClientsRegisteredByPrograms(order, _projects);
-
-        _budget.Run("searching the projects for uses of clients", () =>
-            CrossProjectClientUsage.MarkUsedByOtherProjects(order, _projects, _parallelOptions.CancellationToken)
-        );
         Parallel.ForEach(_projects.Values, _parallelOptions, project =>
             RunProjectPhase(project.File, "mapping the dependencies of a project", token =>
                 project.MapDependencies(_cache, token)
@@ -644,9 +640,18 @@ internal sealed class CodeAnalysisRun
                     .Order(StringComparer.Ordinal),
             ],
             Solutions = [.. discovery.GetContainingSolutions(project.File.Path).Select(_root.GetRelativePath)],
-            Dependencies = project
-                .Dependencies.RemoveAll(d => project.EntryPointAnalysis.SupersededDependencies.Contains(d.Id))
-                .AddRange(project.EntryPointAnalysis.Dependencies),
+            Dependencies =
+            [
+                .. project
+                    .Dependencies.Where(d => !project.EntryPointAnalysis.SupersededDependencies.Contains(d.Id))
+                    .Concat(project.EntryPointAnalysis.Dependencies)
+                    .Select(d =>
+                        d with
+                        {
+                            IsOfOwnEndpoints = project.EntryPointAnalysis.DependenciesOfOwnEndpoints.Contains(d.Id),
+                        }
+                    ),
+            ],
             SupersededDependencies = project.EntryPointAnalysis.SupersededDependencies,
             ConditionalDependencies = project.EntryPointAnalysis.ConditionalDependencies,
             OrdinalComparisons = project.EntryPointAnalysis.OrdinalComparisons,
@@ -658,7 +663,7 @@ internal sealed class CodeAnalysisRun
             UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
             AffinityEndpoint = project.Facts.AffinityEndpoint,
             ProcessLocalUses = project.Facts.ProcessLocalUses,
-            OwnEndpoint = project.Facts.OwnEndpoint,
+            OwnEndpoint = project.EntryPointAnalysis.OwnEndpoint,
             Configuration = project.Configuration.Files,
             VariablePrefixes = project.VariablePrefixes,
             UsesQuartzClustering = project.UsesQuartzClustering,

@@ -176,33 +176,41 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         }
     }
 
-    /// <summary>Maps the facts to dependencies. Call it after the uses of clients in other projects are known.</summary>
+    /// <summary>Maps the facts to dependencies. Call it after the clients that belong to other projects are removed.</summary>
     public void MapDependencies(AnalysisCache cache, CancellationToken cancellationToken)
     {
-        if (_analyzer is { } analyzer && Facts is not { Clients: [], Connections: [] })
+        if (_analyzer is { } analyzer && Facts is not { Clients: [], HasConnections: false })
         {
             _dependencies = cache.GetOrAnalyze(() => [analyzer.Fingerprint, Fingerprints.HashModel(Facts)], Map);
         }
 
         ProjectDependencies Map()
         {
-            var facts = GetRefinedFacts(cancellationToken);
-            var dependencies = FactMapper.MapDependencies(facts, File);
-            var hashes = RemoteDependencyFinder.FindInProject(File, facts, dependencies).Select(Fingerprints.HashDependency);
-            return new(dependencies, Fingerprints.HashTexts(hashes));
+            var mapped = MapFacts(cancellationToken);
+            var hashes = mapped.Select(item => Fingerprints.HashDependency(item.CreateRemote()));
+            return new([.. mapped.Select(item => item.Dependency)], Fingerprints.HashTexts(hashes));
         }
     }
 
     /// <summary>Returns <see cref="Dependencies"/> in the form that a call graph requires.</summary>
     public IEnumerable<RemoteDependency> GetRemoteDependencies(CancellationToken cancellationToken) =>
-        Dependencies.IsEmpty ? [] : RemoteDependencyFinder.FindInProject(File, GetRefinedFacts(cancellationToken), Dependencies);
+        Dependencies.IsEmpty ? [] : MapFacts(cancellationToken).Select(mapped => mapped.CreateRemote());
 
     /// <summary>Hashes the dependencies and models that a call graph receives from this project.</summary>
     public string HashCallGraphInputs() =>
         Fingerprints.HashTexts([Fingerprints.HashModel(_dependencies), .. Models.Custom.Select(library => library.Definition)]);
 
-    private CompilationFacts GetRefinedFacts(CancellationToken cancellationToken) =>
-        FactSummaries.ApplyChanges(_analyzer!.GetFacts(cancellationToken), Facts);
+    private List<MappedDependency> MapFacts(CancellationToken cancellationToken)
+    {
+        var facts = _analyzer!.GetFacts(cancellationToken);
+        return FactMapper.MapDependencies(
+            facts with
+            {
+                Clients = [.. Facts.Clients.Select(client => facts.Clients[client.Index])],
+            },
+            File
+        );
+    }
 
     public IEnumerable<string> GetPathsWithFindings() =>
         Findings

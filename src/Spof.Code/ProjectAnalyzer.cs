@@ -137,7 +137,8 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         var unusedClasses = CreateUnusedClassFinder(context, cancellationToken);
         var dismissed = findings
             .Where(finding =>
-                RuleIds.IsStateRule(finding.Rule.Id) && _compilation.ContainsSyntaxTree(finding.Location.SourceTree)
+                RuleCatalog.GetTraits(finding.Rule.Id).IsAboutInstances
+                && _compilation.ContainsSyntaxTree(finding.Location.SourceTree)
             )
             .Where(finding =>
                 CompilerSuppressions.Apply(finding, _compilation) is null

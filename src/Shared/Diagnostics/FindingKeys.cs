@@ -16,6 +16,9 @@ internal static class FindingKeys
     public const string ProjectId = "project";
     public const string Destination = "destination";
     public const string QueueType = "queueType";
+    public const string HasDefaultQueueType = "hasDefaultQueueType";
+    public const string WorksOnEachInstance = "worksOnEachInstance";
+    public const string RunsJobs = "runsJobs";
     public const string LostContent = "content";
     public const string CallsThirdParty = "isThirdParty";
     public const string IsThirdPartyAddress = "thirdPartyAddress";

@@ -97,7 +97,4 @@ internal static class RuleIds
     /// <summary>Returns true for a rule that compares two versions of a system.</summary>
     public static bool IsChangeRule(string ruleId) =>
         ruleId is ChangeCausesOutage or ChangeAddsUnknown or ChangeRemovesRedundancy;
-
-    /// <summary>Returns true for the code rules about state that instances do not share.</summary>
-    public static bool IsStateRule(string id) => id.StartsWith("SPOF40", StringComparison.Ordinal);
 }

@@ -6,23 +6,6 @@ namespace Spof.Analysis.Acceptances;
 /// <summary>Applies suppression comments and annotations in manifests to the findings about the annotated resources.</summary>
 internal static class ManifestSuppressions
 {
-    /// <summary>
-    /// For each rule about the dependency graph, the checks of other scanners that report the same problem. Rules about a single
-    /// resource are not listed here, because their findings carry this information.
-    /// </summary>
-    private static readonly Dictionary<string, string[]> EquivalentChecksByRule = new(StringComparer.Ordinal)
-    {
-        [RuleIds.SinglePointOfFailure] = ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
-        [RuleIds.SingleHost] =
-        [
-            "kube-linter:no-anti-affinity",
-            "kube-score:deployment-has-host-podantiaffinity",
-            "kube-score:statefulset-has-host-podantiaffinity",
-        ],
-        [RuleIds.SingleZone] = ["kube-score:pod-topology-spread-constraints"],
-        [RuleIds.BlockedDrain] = ["kube-linter:pdb-max-unavailable", "kube-linter:pdb-min-available"],
-    };
-
     public static Assessment Apply(Assessment assessment)
     {
         var system = assessment.System;
@@ -62,7 +45,7 @@ internal static class ManifestSuppressions
                 : [finding];
             var equivalentChecks = relatedFindings
                 .SelectMany(f => f.Properties.GetValueOrDefault(ResourceCheckRule.OtherScannersProperty, "").Split(' '))
-                .Concat(EquivalentChecksByRule.GetValueOrDefault(finding.RuleId, []));
+                .Concat(finding.EquivalentChecks);
             var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));
             return finding with
             {

@@ -63,7 +63,7 @@ public static class BaselineBuilder
             .DistinctBy(c => c.Key)
             .ToDictionary();
         return assessment
-            .AnalyzedFindings.Where(f => !RuleIds.IsChangeRule(f.RuleId))
+            .AnalyzedFindings.Where(f => f.Rule.Subject != RuleSubject.Change)
             .Select(CreateBaselineFinding)
             .OrderBy(f => f.RuleId, StringComparer.Ordinal)
             .ThenBy(f => f.NodeId, StringComparer.Ordinal)

@@ -46,7 +46,7 @@ public sealed class BaselineComparison
     public static Assessment Compare(Assessment now, Baseline before, Func<Assessment, Assessment>? applySettings = null)
     {
         // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
-        var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => RuleIds.IsChangeRule(f.RuleId)) };
+        var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => f.Rule.Subject == RuleSubject.Change) };
         return new BaselineComparison(withoutChangeFindings, before).CompareWithBaseline(
             applySettings ?? (assessment => assessment)
         );

@@ -43,7 +43,9 @@ public static class ReducedComparison
         {
             Findings =
             [
-                .. reduced.Findings.Concat(inPackages.Select(change => change.Now!)).Where(f => RuleIds.IsChangeRule(f.RuleId)),
+                .. reduced
+                    .Findings.Concat(inPackages.Select(change => change.Now!))
+                    .Where(f => f.Rule.Subject == RuleSubject.Change),
                 .. markedFindings,
             ],
             Changes = reduced.Changes with
@@ -82,7 +84,7 @@ public static class ReducedComparison
                 return byFingerprint.Contains(change.Before!.Fingerprint) ? null : change;
             }
 
-            if (RuleIds.IsChangeRule(now.RuleId))
+            if (now.Rule.Subject == RuleSubject.Change)
             {
                 return change;
             }

@@ -18,7 +18,7 @@ public static class CodeRuleFindings
         var findings = systemFindings.ToArray();
         var byThirdParty = IndexThirdPartyFindings(system, findings);
         var byLine = IndexFindingsByCodeLine(findings);
-        var witnesses = new CodeWitnesses(system);
+        var uses = new UseIndex(system);
         var premises = new CodePremises(system);
         var unmerged = new List<CodeFinding>();
         var mergedStates = new HashSet<(string RuleId, string ProjectId)>();
@@ -30,11 +30,10 @@ public static class CodeRuleFindings
                 findings[i] = findings[i] with
                 {
                     Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
-                    Premises = [.. findings[i].Premises.Union(premises.FindAll(code, witness: null).Select(answers.Confirm))],
-                    Properties =
-                        code.RuleId == RuleIds.UnprotectedClient
-                            ? findings[i].Properties.SetItem(Finding.NoRetriesProperty, "true")
-                            : findings[i].Properties,
+                    Premises = [.. findings[i].Premises.Union(premises.FindAll(code, use: null).Select(answers.Confirm))],
+                    Properties = code.Properties.CallsThirdParty
+                        ? findings[i].Properties.SetItem(Finding.NoRetriesProperty, "true")
+                        : findings[i].Properties,
                 };
                 isMergedIntoAnalyzedTarget |= findings[i].TargetRole == TargetRole.Analyzed;
             }
@@ -44,7 +43,7 @@ public static class CodeRuleFindings
             {
                 unmerged.Add(IsMinorThirdPartyAddress(code) ? code with { Mitigation = MinorThirdPartyReason } : code);
             }
-            else if (RuleIds.IsStateRule(code.RuleId))
+            else if (code.Rule.IsAboutInstances)
             {
                 mergedStates.Add((code.RuleId, code.ProjectId));
             }
@@ -59,18 +58,18 @@ public static class CodeRuleFindings
                 : code
         );
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, system, witnesses, answers));
+        return findings.Concat(CreateStandaloneFindings(unmerged, system, uses, answers));
 
         bool IsMinorThirdPartyAddress(CodeFinding code) =>
             code.Properties.IsThirdPartyAddress
-            && witnesses.IsInProgram(code.ProjectId)
+            && uses.IsInProgram(code.ProjectId)
             && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
-            if (UnprotectedClientFindings.FindMergeTargets(code) is { } thirdPartyIds)
+            if (IsThirdPartyClient(code))
             {
-                return thirdPartyIds.SelectMany(id => byThirdParty[id]).Distinct();
+                return byThirdParty[code.NodeId];
             }
 
             if (code.Stated is not null || code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is not { } first)
@@ -89,7 +88,7 @@ public static class CodeRuleFindings
             .UnacceptedFindings.Where(finding => finding.Properties.ContainsKey(Finding.NoRetriesProperty))
             .ToList();
         return from code in assessment.System.CodeFindings
-            where code.Stated is null && UnprotectedClientFindings.FindMergeTargets(code) is not null
+            where code.Stated is null && IsThirdPartyClient(code)
             let target = thirdParties.Find(finding => finding.Chain.Any(evidence => evidence.At == code.Evidence[0].At))
             where target is not null
             select CreateFinding(code, new(target.Level, target.LevelReasons), ordinal: 1) with
@@ -101,6 +100,9 @@ public static class CodeRuleFindings
     /// <summary>Returns the name of the client, host or type that a finding is about.</summary>
     internal static string GetName(CodeFinding code) =>
         code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
+
+    private static bool IsThirdPartyClient(CodeFinding code) =>
+        code is { Rule.Use: RequiredUse.FailingCall, Properties.CallsThirdParty: true };
 
     /// <summary>Maps each line of code to the indexes of the findings that have it as evidence.</summary>
     private static ILookup<SourcePosition, int> IndexFindingsByCodeLine(Finding[] findings)
@@ -114,14 +116,13 @@ public static class CodeRuleFindings
     }
 
     private static bool ReportsSameProblem(Finding systemFinding, CodeFinding code) =>
-        code.RuleId switch
+        code.Rule switch
         {
-            var id when RuleIds.IsStateRule(id) => systemFinding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty),
-            RuleIds.RedisBlocksStartup => systemFinding
-                is { RuleId: RuleIds.SinglePointOfFailure, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
-            RuleIds.DevelopmentOnlyHealthEndpoint => systemFinding
-                is { RuleId: RuleIds.FailingProbe, Level: > FindingLevel.Note },
-            RuleIds.RemoteLivenessCheck => systemFinding.RuleId == RuleIds.DependentProbe,
+            { IsAboutInstances: true } => systemFinding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty),
+            { Use: RequiredUse.Startup } => systemFinding
+                is { Class: <= FailureClass.ThirdParty, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
+            { IncludedIn: { } ruleId } => systemFinding.RuleId == ruleId
+                && (systemFinding.Level > FindingLevel.Note || code.Rule.Use != RequiredUse.Probe),
             _ => code.Properties.Destination is not null && systemFinding.Properties.ContainsKey(Finding.CauseProperty),
         };
 
@@ -135,7 +136,7 @@ public static class CodeRuleFindings
             .ToLookup(x => (x.Target, x.Component.Id), x => x.Component.Aliases);
         return Enumerable
             .Range(0, findings.Length)
-            .Where(i => findings[i] is { RuleId: RuleIds.SinglePointOfFailure, Class: FailureClass.ThirdParty })
+            .Where(i => findings[i].Class == FailureClass.ThirdParty)
             .SelectMany(i => GetNames(findings[i]), (i, name) => (Name: name, Finding: i))
             .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
 
@@ -146,12 +147,12 @@ public static class CodeRuleFindings
     private static IEnumerable<Finding> CreateStandaloneFindings(
         List<CodeFinding> findings,
         SystemModel system,
-        CodeWitnesses witnesses,
+        UseIndex uses,
         PremiseAnswers answers
     )
     {
         var premises = new CodePremises(system);
-        var mitigations = new CodeFindingMitigations(system, witnesses);
+        var mitigations = new CodeFindingMitigations(system, uses);
         var groups = findings
             .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
             .Select(g => g.OrderBy(f => f.Evidence.FirstOrDefault()?.At).ThenBy(f => f.Message, StringComparer.Ordinal));
@@ -161,11 +162,14 @@ public static class CodeRuleFindings
             foreach (var same in group.GroupBy(f => (f.Message, f.Level, f.Stated)))
             {
                 var finding = CombineLocations(same);
-                var witness = same.Select(witnesses.Find).MinBy(candidate => (candidate?.Usage, candidate?.Basis));
-                var created = CreateFinding(finding, SeverityPolicy.Decide(finding, witness, mitigations), ++number);
+                var use = same.Select(uses.Find).MinBy(candidate => (candidate?.Usage, candidate?.Basis));
+                var created = CreateFinding(finding, SeverityPolicy.Decide(finding, use, mitigations), ++number) with
+                {
+                    SubjectIds = [.. FindSubjectIds(finding, use, uses)],
+                };
                 yield return PremisePolicy.Apply(
-                    AddWitness(created, witness),
-                    same.SelectMany(code => premises.FindAll(code, witness))
+                    use is null ? created : AddUse(created, use, uses.FindMissingPackages(finding)),
+                    same.SelectMany(code => premises.FindAll(code, use))
                         .DistinctBy(premise => premise.Statement)
                         .Select(answers.Confirm)
                 );
@@ -173,30 +177,30 @@ public static class CodeRuleFindings
         }
     }
 
-    private static Finding AddWitness(Finding finding, CodeWitness? witness) =>
-        witness is null
-            ? finding
-            : finding with
-            {
-                CallPath = witness.CallPath,
-                Unknowns = [.. ListUnknowns(witness)],
-                Properties = finding.Properties.SetItem("callGraph", witness.Describe()),
-            };
+    /// <summary>Returns the dependency whose calls the finding counts, or else its host and all dependencies of its client.</summary>
+    private static IEnumerable<string> FindSubjectIds(CodeFinding finding, FindingUse? use, UseIndex uses) =>
+        (finding.Rule.Subject, use?.Failing) switch
+        {
+            (not RuleSubject.Client, _) => [],
+            (_, { } failing) => [failing.DependencyId],
+            _ => uses.FindClients(finding).SelectMany(client => client.Dependencies, (_, d) => d.Id).Union([finding.NodeId]),
+        };
 
-    private static IEnumerable<UnknownFact> ListUnknowns(CodeWitness witness)
+    private static Finding AddUse(Finding finding, FindingUse use, string[] missingPackages)
     {
-        if (witness.Basis != PremiseBasis.Read)
+        List<UnknownFact> unknowns = use.Basis == PremiseBasis.Read ? [] : [new("affected routes", use.Reason)];
+        if (finding.Rule.Use == RequiredUse.FailingCall && !use.IsRefuted && missingPackages.Length > 0)
         {
-            yield return new("affected routes", witness.Reason);
+            var packages = Phrases.FormatList(missingPackages, maxShown: 3);
+            unknowns.Add(new("retries that a package adds", $"the scan could not read {packages}"));
         }
 
-        if (!witness.IsRefuted && !witness.UnreadPackages.IsEmpty)
+        return finding with
         {
-            yield return new(
-                "retries that a package adds",
-                $"the scan could not read {Phrases.FormatList(witness.UnreadPackages, maxShown: 3)}"
-            );
-        }
+            CallPath = use.Failing?.Path,
+            Unknowns = [.. unknowns],
+            Properties = finding.Properties.SetItem("callGraph", use.Describe()),
+        };
     }
 
     /// <summary>Reports one problem of one client once, even if the code registers the client in several places.</summary>
@@ -222,7 +226,10 @@ public static class CodeRuleFindings
                 setting,
                 .. code.Evidence.Where(e => e.Layer == EvidenceLayer.Code).Take(1),
             ],
-            { RuleId: RuleIds.WorkerStopsHost or RuleIds.CriticalState } => [.. code.Evidence.Take(2)],
+            { Rule: { Subject: RuleSubject.Memory or RuleSubject.Other, Use: RequiredUse.Execution } } =>
+            [
+                .. code.Evidence.Take(2),
+            ],
             _ => [],
         };
 
@@ -233,10 +240,12 @@ public static class CodeRuleFindings
         return new Finding
         {
             RuleId = code.RuleId,
+            Rule = code.Rule,
             Level = severity.Level,
             LevelReasons = severity.Reasons,
             Message = code.Message,
             Statement = code.Statement,
+            Consequence = code.Consequence,
             NodeId = code.NodeId,
             NodeName = GetName(code),
             Chain = code.Evidence,

@@ -22,11 +22,10 @@ internal sealed class Contradictions(Assessment assessment)
 
         return finding switch
         {
-            { RuleId: RuleIds.RedisBlocksStartup } => AddOptionalUse(finding, row, "the service"),
+            { Rule.Use: RequiredUse.Startup } => AddOptionalUse(finding, row, "the service"),
             { IsCertainSingleFailure: true, CannotRestart.Services: [var service], MayBeDown.IsEmpty: true }
                 when row.Loss.Certain is not null && IsOnlyCaller(service, finding) => AddOptionalUse(finding, row, service),
-            { RuleId: RuleIds.DatabaseWithoutRetry or RuleIds.DatabaseWithoutFailover or RuleIds.SingleMongoServer } =>
-                AddStandby(finding, row),
+            { Rule.Subject: RuleSubject.Client, Properties.IsDatabase: true } => AddStandby(finding, row),
             _ => finding,
         };
     }
@@ -51,7 +50,7 @@ internal sealed class Contradictions(Assessment assessment)
             return finding;
         }
 
-        var problem = DiagnosticMessageFormatter.GetProblem(finding.Statement);
+        var problem = finding.Statement[..^(finding.Consequence?.Length ?? 0)].TrimEnd();
         return finding with { Statement = $"{use} '{row.Name}', but {service} cannot start without it. {problem}" };
     }
 

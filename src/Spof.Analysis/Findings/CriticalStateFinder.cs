@@ -77,7 +77,7 @@ internal sealed class CriticalStateFinder(IEnumerable<CodeProject> projects)
             { Kind: ScaleOutBlockerKind.Migration } => "run {0} under a lock",
             { Kind: ScaleOutBlockerKind.Identity } => "replace {0}",
             { Kind: ScaleOutBlockerKind.Timer } => "run the timer of {0} once per period",
-            { RuleId: RuleIds.MissingBackplane or RuleIds.CriticalState } => "add a backplane for {0}",
+            { HoldsConnections: true } => "add a backplane for {0}",
             _ => MoveStepFormat,
         };
 }

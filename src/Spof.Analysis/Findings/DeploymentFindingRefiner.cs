@@ -20,27 +20,23 @@ internal static class DeploymentFindingRefiner
             return system;
         }
 
-        var witnesses = new CodeWitnesses(system);
+        var uses = new UseIndex(system);
         return system with
         {
-            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, witnesses, isTurnedOff))],
-            CodeFindings = [.. RefineFindings(system, witnesses)],
+            Targets = [.. system.Targets.Select(target => AddScaleOutBlockers(target, system, uses, isTurnedOff))],
+            CodeFindings = [.. RefineFindings(system, uses)],
             ProgramDeployments = [],
         };
     }
 
     /// <summary>Only findings about replicas depend on which program runs their code.</summary>
-    private static Reachability GetReachability(
-        ConfiguredFinding configured,
-        ProgramDeployment program,
-        CodeWitnesses witnesses
-    ) =>
+    private static Reachability GetReachability(ConfiguredFinding configured, ProgramDeployment program, UseIndex uses) =>
         configured.Deferred is { WithSeveralInstances: not null, Connection: null, Finding: var finding }
-            ? witnesses.GetReachability(finding, program.Projects[0].Id)
+            ? uses.GetReachability(finding, program.Projects[0].Id)
             : Reachability.Reached;
 
     /// <summary>Returns the refined findings. Findings in code that no analyzed deployment runs are unchanged.</summary>
-    private static IEnumerable<CodeFinding> RefineFindings(SystemModel system, CodeWitnesses witnesses)
+    private static IEnumerable<CodeFinding> RefineFindings(SystemModel system, UseIndex uses)
     {
         // Skip a development deployment that is analyzed only because the production one could not be read. Its settings do
         // not apply to production.
@@ -55,7 +51,7 @@ internal static class DeploymentFindingRefiner
         var deferred = (
             from program in programs
             from configured in program.Findings
-            where GetReachability(configured, program, witnesses) == Reachability.Reached
+            where GetReachability(configured, program, uses) == Reachability.Reached
             select (Program: program, Configured: configured, Key: GetFindingKey(configured.Deferred.Finding))
         ).ToList();
         var deferredKeys = deferred.Select(item => item.Key).ToHashSet();
@@ -79,7 +75,7 @@ internal static class DeploymentFindingRefiner
     private static DeploymentTarget AddScaleOutBlockers(
         DeploymentTarget target,
         SystemModel system,
-        CodeWitnesses witnesses,
+        UseIndex uses,
         Predicate<string> isTurnedOff
     )
     {
@@ -91,11 +87,11 @@ internal static class DeploymentFindingRefiner
             from configured in program.Findings
             where configured.Deferred is { WithSeveralInstances: not null, Finding.Stated: null }
             let finding = configured.Deferred.Finding
-            where !isTurnedOff(finding.RuleId) && witnesses.Find(finding) is not { IsRefuted: true }
+            where !isTurnedOff(finding.RuleId) && uses.Find(finding) is not { IsRefuted: true }
             where
                 RefineFinding(configured, reported[GetFindingKey(finding)].FirstOrDefault(), program, minInstances: 2)
                     is { IsReplicated: true }
-            let reachability = GetReachability(configured, program, witnesses)
+            let reachability = GetReachability(configured, program, uses)
             let blocker = premises.CreateBlocker(finding) with
             {
                 UnknownReason = FindUnknownKeySharingReason(finding, program),
@@ -134,7 +130,7 @@ internal static class DeploymentFindingRefiner
     /// <summary>Returns true for a queue without an explicit type if every RabbitMQ broker replicates it.</summary>
     private static bool IsReplicatedQueue(CodeFinding finding, IEnumerable<ProgramDeployment> programs)
     {
-        if (finding.RuleId != RuleIds.NonDurableQueue || finding.Properties.QueueType is not null)
+        if (!finding.Properties.HasDefaultQueueType)
         {
             return false;
         }
@@ -156,15 +152,16 @@ internal static class DeploymentFindingRefiner
         }
     }
 
-    private static CodeFinding MarkIfNoHealthProbes(CodeFinding finding, IEnumerable<ProgramDeployment> programs) =>
-        finding with
-        {
-            HasNoHttpProbe =
-                programs.Any()
-                && programs.All(program =>
-                    program.Target.Kind.DeclaresAllProbes && program.Workload.Containers.All(c => c.Probes.IsEmpty)
-                ),
-        };
+    private static CodeFinding MarkIfNoHealthProbes(CodeFinding finding, IEnumerable<ProgramDeployment> programs)
+    {
+        var hasNoProbe =
+            finding.Rule.Use == RequiredUse.Probe
+            && programs.Any()
+            && programs.All(program =>
+                program.Target.Kind.DeclaresAllProbes && program.Workload.Containers.All(c => c.Probes.IsEmpty)
+            );
+        return hasNoProbe ? finding with { Mitigation = "the deployment has no HTTP probe" } : finding;
+    }
 
     private static (string RuleId, SourcePosition? At, string NodeId) GetFindingKey(CodeFinding finding) =>
         (finding.RuleId, finding.Evidence.FirstOrDefault()?.At, finding.NodeId);
@@ -201,7 +198,7 @@ internal static class DeploymentFindingRefiner
         }
 
         // Work whose condition is unknown is not reported, but it still keeps a second instance from being added.
-        var isWork = deferred.Finding.RuleId is RuleIds.JobWithoutLeader or RuleIds.UnlockedMigration;
+        var isWork = deferred.Finding.Rule.IsAboutWork;
         if (minInstances > 1 && isWork)
         {
             isActive ??= true;
@@ -222,6 +219,7 @@ internal static class DeploymentFindingRefiner
         }
 
         var path = deferred.SharedPath;
+        var message = new RuleMessage(deferred.Problem, deferred.Finding.Consequence, deferred.Action);
         if (deferred.Connection is { } connection && setting is not null)
         {
             // The connection string is not in the scanned files, so keep the result from the code alone.
@@ -230,7 +228,7 @@ internal static class DeploymentFindingRefiner
                 return path is null ? reportedFinding : AddMitigation(reportedFinding, path: "", program);
             }
 
-            reportedFinding = AnalyzeConnectionString(deferred, connection, text, setting);
+            (reportedFinding, message) = AnalyzeConnectionString(deferred, connection, text, setting) ?? (null!, message);
             path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
         }
 
@@ -248,7 +246,7 @@ internal static class DeploymentFindingRefiner
 
         var peers = GetPeerComponents(component, program, finding);
         var instances = Math.Max(minInstances, peers.Sum(c => (long)(c.Instances.Min ?? 0)));
-        if (finding.RuleId == RuleIds.LocalFileStorage && path is { Length: > 0 })
+        if (finding.Rule.Subject == RuleSubject.Files && path is { Length: > 0 })
         {
             // The advice to move the files applies to the same folder as the warning about them.
             path = GetFullPath(path);
@@ -259,12 +257,13 @@ internal static class DeploymentFindingRefiner
             return reportedFinding;
         }
 
-        var contradiction = $"'{component.Name}' runs {instances} replicas: {consequence}.";
+        message = message with { Consequence = $"'{component.Name}' runs {instances} replicas: {consequence}." };
         return finding with
         {
             IsReplicated = true,
-            Message = DiagnosticMessageFormatter.ReplaceConsequence(finding.Message, contradiction),
-            Statement = $"{DiagnosticMessageFormatter.GetProblem(finding.Statement)} {contradiction}",
+            Message = message.Format(keepsConsequence: true),
+            Statement = message.FormatStatement(),
+            Consequence = message.Consequence,
             Evidence = finding.Evidence.Add(component.Evidence[0]),
         };
     }
@@ -283,7 +282,11 @@ internal static class DeploymentFindingRefiner
         }
 
         var mitigation = FindMitigation(finding, path, program);
-        return finding with { Mitigation = mitigation, IsOnSharedVolume = path is not null && mitigation is not null };
+        return finding with
+        {
+            Mitigation = mitigation,
+            IsOnSharedVolume = path is not null && mitigation is not null && !finding.Properties.IsDatabase,
+        };
     }
 
     /// <summary>Returns the reason why the deployment removes the risk of a finding, or null.</summary>
@@ -291,9 +294,7 @@ internal static class DeploymentFindingRefiner
     {
         if (path is null)
         {
-            var isSingleHub =
-                (finding.RuleId == RuleIds.MissingBackplane || finding.Properties.HoldsConnections)
-                && program.Component?.Instances.Max == 1;
+            var isSingleHub = finding.Properties.HoldsConnections && program.Component?.Instances.Max == 1;
             return isSingleHub ? "a single instance needs no backplane" : null;
         }
 
@@ -360,7 +361,7 @@ internal static class DeploymentFindingRefiner
     {
         var identical = program
             .AllWorkloads.Where(w =>
-                finding.RuleId == RuleIds.JobWithoutLeader && AreIdenticallyConfigured(w.Workload, program.Workload)
+                finding.Rule.Subject == RuleSubject.Timer && AreIdenticallyConfigured(w.Workload, program.Workload)
             )
             .Select(w => w.Component);
         var candidates = program.Alternatives.Concat(identical).Append(component);
@@ -396,7 +397,7 @@ internal static class DeploymentFindingRefiner
     private static (string Key, string Value) ToKeyValuePair(Setting variable) =>
         (variable.Key, variable.RawConnectionString ?? variable.Display);
 
-    private static CodeFinding? AnalyzeConnectionString(
+    private static (CodeFinding, RuleMessage)? AnalyzeConnectionString(
         DeferredFinding deferred,
         DeferredConnection connection,
         string connectionString,
@@ -405,28 +406,32 @@ internal static class DeploymentFindingRefiner
     {
         var finding = deferred.Finding;
         var use = new ConnectionUse(
+            Enum.Parse<ConnectionCheck>(connection.Check),
             Enum.Parse<ConnectionDriver>(connection.Driver),
             connection.Name,
             connection.Address.Key,
             connection.Options,
             connection.ExemptHosts
         );
-        if (use.Analyze(finding.RuleId, connectionString, setting.Key) is not { } result)
+        if (use.Analyze(connectionString, setting.Key) is not { } result)
         {
             return null;
         }
 
         var nodeId = result.Host is null ? finding.NodeId : NodeId.FormatHost(result.Host);
         var caveat =
-            finding.RuleId == RuleIds.SingleEndpoint ? "the system rules rate the servers of a deployment" : result.Caveat;
-        return SeverityPolicy.ApplyCaveat(finding, caveat) with
+            use.Check == ConnectionCheck.SingleRedisHost ? "the system rules rate the servers of a deployment" : result.Caveat;
+        var message = RuleMessage.Create(connection.MessageFormat, result.Arguments);
+        var deployed = SeverityPolicy.ApplyCaveat(finding, caveat) with
         {
-            Message = DiagnosticMessageFormatter.Format(connection.MessageFormat, result.Arguments),
-            Statement = DiagnosticMessageFormatter.FormatStatement(connection.MessageFormat, result.Arguments),
+            Message = message.Format(),
+            Statement = message.FormatStatement(),
+            Consequence = message.Consequence,
             Fix = result.Fix,
             NodeId = nodeId,
             Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
             Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem(FindingKeys.Host, result.Host),
         };
+        return (deployed, message);
     }
 }

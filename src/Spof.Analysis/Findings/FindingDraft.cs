@@ -14,6 +14,15 @@ internal sealed record FindingDraft
 
     public required string RuleId { get; init; }
 
+    /// <inheritdoc cref="Finding.Rule"/>
+    public RuleTraits Rule { get; init; } = RuleTraits.Default;
+
+    /// <summary>The component under which reports list the finding; null if they list it separately.</summary>
+    public string? SubjectId { get; init; }
+
+    /// <inheritdoc cref="Finding.EquivalentChecks"/>
+    public ImmutableArray<string> EquivalentChecks { get; init; } = [];
+
     /// <summary>The facts that determine the level. The draft adds its basis and, if none is set, its most critical entry point.</summary>
     public required SeverityFacts Severity { get; init; }
 
@@ -131,6 +140,9 @@ internal sealed record FindingDraft
         return new()
         {
             RuleId = RuleId,
+            Rule = Rule,
+            SubjectIds = SubjectId is null ? [] : [SubjectId],
+            EquivalentChecks = EquivalentChecks,
             Level = severity.Level,
             LevelReasons = severity.Reasons,
             Message = Message,

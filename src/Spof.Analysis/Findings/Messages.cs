@@ -24,20 +24,22 @@ internal static class Messages
         var message = finding.TargetId is null
             ? conditional.Message
             : GetCandidateMessages(conditional).FirstOrDefault(FitsMaxLength) ?? conditional.Message;
+        var consequence = finding.TargetId is null ? finding.Consequence : DescribeConsequence(finding);
         return finding with
         {
             Message = Shorten(message),
-            Statement = finding.TargetId is null ? finding.Statement : FormatStatement(finding),
+            Statement = finding.TargetId is null ? finding.Statement : $"{finding.Message} {consequence}".TrimEnd(),
+            Consequence = consequence,
             Remedy = AppendStartupFix(finding),
         };
     }
 
-    private static string FormatStatement(Finding finding)
+    private static string? DescribeConsequence(Finding finding)
     {
         var consequence = DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
-        var retries = finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null;
-        string?[] sentences = [finding.Message, retries, consequence];
-        return string.Join(' ', sentences.OfType<string>());
+        return finding.Properties.ContainsKey(Finding.NoRetriesProperty)
+            ? $"Its client does not retry. {consequence}".TrimEnd()
+            : consequence;
     }
 
     /// <summary>Describes a component that only startup requires; null for any other finding.</summary>
@@ -68,7 +70,7 @@ internal static class Messages
     /// <summary>Omits sentences of a message that is too long. Only a first sentence that is too long by itself is cut.</summary>
     public static string Shorten(string message)
     {
-        var shortened = DiagnosticMessageFormatter.Shorten(message);
+        var shortened = RuleMessage.Parse(message).Format();
         return FitsMaxLength(shortened) ? shortened : shortened[..(Finding.MaxMessageLength - 1)] + "…";
     }
 

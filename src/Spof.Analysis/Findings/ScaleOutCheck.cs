@@ -65,17 +65,17 @@ internal sealed class ScaleOutCheck(SystemModel system)
     /// <summary>Returns the findings about state in the code of a component, by whether it runs that code.</summary>
     private ILookup<Reachability, CodeFinding> FindStateFindings(Component component)
     {
-        var witnesses = new CodeWitnesses(system);
+        var uses = new UseIndex(system);
         var projects = _state.GetProjects(component);
         var findings =
             from finding in system.CodeFindings
-            where CodePremises.IsAboutState(finding) && projects.Any(project => project.Id == finding.ProjectId)
+            where finding.Rule.IsAboutInstances && projects.Any(project => project.Id == finding.ProjectId)
             where finding is { Stated: null, Properties.IsInUnusedClass: false }
-            where witnesses.Find(finding) is not { IsRefuted: true }
+            where uses.Find(finding) is not { IsRefuted: true }
             select finding;
         return findings.ToLookup(finding =>
             component
-                .Projects.Select(programId => witnesses.GetReachability(finding, programId))
+                .Projects.Select(programId => uses.GetReachability(finding, programId))
                 .MaxBy(result => (result == Reachability.Reached, result == Reachability.Unknown))
         );
     }
@@ -91,11 +91,8 @@ internal sealed class ScaleOutCheck(SystemModel system)
             )
         );
 
-    private static bool IsObstacle(CodeFinding finding) => !WorksOnEachInstance(finding) && !UsesSharedFiles(finding);
-
-    /// <summary>Instances can share files and keys on a volume, but not a database file.</summary>
-    private static bool UsesSharedFiles(CodeFinding finding) =>
-        finding is { IsOnSharedVolume: true, RuleId: RuleIds.LocalFileStorage or RuleIds.LocalDataProtectionKeys };
+    private static bool IsObstacle(CodeFinding finding) =>
+        finding is { IsOnSharedVolume: false } and ({ Properties.WorksOnEachInstance: false } or { IsReplicated: true });
 
     /// <summary>Returns, in sentences, what may make a second instance harmful although no obstacle is known.</summary>
     /// <param name="component">The component.</param>
@@ -145,7 +142,7 @@ internal sealed class ScaleOutCheck(SystemModel system)
             yield return $"Another program uses {blocker.Name} at {blocker.At}. Check that '{component.Name}' does not.";
         }
 
-        if (FindStateFindings(component)[Reachability.Reached].FirstOrDefault(UsesSharedFiles) is { } files)
+        if (FindStateFindings(component)[Reachability.Reached].FirstOrDefault(finding => finding.IsOnSharedVolume) is { } files)
         {
             yield return $"Check that the files of {files.Evidence[0].At} are on the shared volume.";
         }
@@ -219,15 +216,6 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 .SelectMany(deployed => deployed.Entries)
                 .DistinctBy(entry => entry.Name),
         ];
-
-    /// <summary>Returns true for a cache without sessions, a work queue or Blazor circuits. Each instance can have its own.</summary>
-    private static bool WorksOnEachInstance(CodeFinding finding) =>
-        finding switch
-        {
-            { RuleId: RuleIds.InMemorySession, Level: FindingLevel.Note } => !finding.Properties.ContainsKey("branch"),
-            { RuleId: RuleIds.InMemoryQueue } or { RuleId: RuleIds.MissingBackplane, Caveat: not null } => true,
-            _ => false,
-        };
 
     /// <summary>
     /// Hangfire and Azure Functions run a job once through their store, and a store in memory has a finding of its own.

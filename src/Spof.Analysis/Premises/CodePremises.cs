@@ -19,9 +19,9 @@ internal sealed class CodePremises(SystemModel system)
 
         var answers = new PremiseAnswers(system.PremiseSettings);
         var premises = new CodePremises(system);
-        var witnesses = new CodeWitnesses(system);
+        var uses = new UseIndex(system);
         var deniedStates = system
-            .CodeFindings.Where(f => IsAboutState(f) && IsDenied(f))
+            .CodeFindings.Where(f => f.Rule.IsAboutInstances && IsDenied(f))
             .Select(f => f.Evidence[0].At)
             .ToHashSet();
         var remaining = system with
@@ -33,7 +33,7 @@ internal sealed class CodePremises(SystemModel system)
         return remaining with { PremiseSettings = answers.Unused };
 
         bool IsDenied(CodeFinding finding) =>
-            premises.FindAll(finding, witnesses.Find(finding)).Any(answers.IsDenied) || witnesses.IsDependencyDenied(finding);
+            premises.FindAll(finding, uses.Find(finding)).Any(answers.IsDenied) || uses.IsDenied(finding);
 
         bool IsDeniedState(StateHolder state) =>
             answers.IsDenied(CreateBlocker(state).Premise!) || state.Evidence.Take(1).Any(step => deniedStates.Contains(step.At));
@@ -44,11 +44,6 @@ internal sealed class CodePremises(SystemModel system)
                 Findings = program.Findings.RemoveAll(configured => IsDenied(configured.Deferred.Finding)),
             };
     }
-
-    /// <summary>Returns true for a finding about data or a timer that each instance has to itself.</summary>
-    public static bool IsAboutState(CodeFinding finding) =>
-        finding.RuleId is RuleIds.LocalDatabaseFile or RuleIds.InMemoryDatabase or RuleIds.InMemoryTransport
-        || RuleIds.IsStateRule(finding.RuleId);
 
     /// <summary>Returns the packages that are not restored, and whose name suggests that the owner of a program wrote them.</summary>
     public static List<string> FindOwnMissingPackages(string programName, IEnumerable<CodeProject> projects) =>
@@ -75,20 +70,14 @@ internal sealed class CodePremises(SystemModel system)
         var at = finding.Evidence.FirstOrDefault()?.At;
         var type = new NodeId(finding.NodeId).Name;
         var states = _projects[finding.ProjectId].SelectMany(project => project.State).ToList();
-        ScaleOutBlocker blocker = finding.RuleId switch
+        ScaleOutBlocker blocker = finding switch
         {
-            RuleIds.LocalDatabaseFile => new("the database file"),
-            RuleIds.InMemoryDatabase => new("the in-memory database"),
-            RuleIds.InMemoryTransport => new("the in-memory transport"),
-            RuleIds.InMemorySession => new("the in-memory cache"),
-            RuleIds.UnlockedMigration => new("the database setup", ScaleOutBlockerKind.Migration),
-            RuleIds.LocalDataProtectionKeys when finding.Properties.LostContent is null => new("the Data Protection keys"),
-            RuleIds.MissingBackplane => new("the SignalR messages"),
-            RuleIds.CriticalState when finding.Properties.HoldsConnections => new($"the messages of {type}"),
-            RuleIds.JobWithoutLeader => new(type, ScaleOutBlockerKind.Timer),
-            RuleIds.LocalFileStorage => new("the local files"),
-            _ when finding.Properties.IsInstanceId => new($"the {finding.Properties.LostContent}", ScaleOutBlockerKind.Identity),
-            _ when finding.Properties.LostContent is { } content => new($"the {content}"),
+            { Rule.Subject: RuleSubject.Timer } => new(type, ScaleOutBlockerKind.Timer),
+            { Rule: { Subject: RuleSubject.Migration, Content: { } setup } } => new(setup, ScaleOutBlockerKind.Migration),
+            { Properties: { IsInstanceId: true, LostContent: var id } } => new($"the {id}", ScaleOutBlockerKind.Identity),
+            { Properties.LostContent: { } content } => new($"the {content}"),
+            { Rule.Content: { } content } => new(content),
+            { Properties.HoldsConnections: true } => new($"the messages of {type}"),
             _ => new(states.Find(state => state.Evidence.Any(step => step.At == at))?.Name ?? type),
         };
         return AddPremise(
@@ -97,22 +86,23 @@ internal sealed class CodePremises(SystemModel system)
                 At = at,
                 RuleId = finding.RuleId,
                 Fix = finding.Fix,
+                HoldsConnections = finding.Properties.HoldsConnections,
             },
-            finding.RuleId == RuleIds.LocalFileStorage ? $"the files of {type}" : blocker.Name
+            finding.Rule.Subject == RuleSubject.Files ? $"the files of {type}" : blocker.Name
         );
     }
 
     /// <summary>Returns the premises of a finding, given what the call graph shows about it.</summary>
-    public IEnumerable<Premise> FindAll(CodeFinding finding, CodeWitness? witness)
+    public IEnumerable<Premise> FindAll(CodeFinding finding, FindingUse? use)
     {
         var at = finding.Evidence.FirstOrDefault()?.At;
         var name = CodeRuleFindings.GetName(finding);
         var subject = $"'{name}' in {new NodeId(finding.ProjectId).Path}";
-        var isAboutRetries = CodeWitnesses.IsAboutRetries(finding);
-        if (witness is { Basis: >= PremiseBasis.Guessed })
+        var isAboutRetries = finding.Rule.Use == RequiredUse.FailingCall;
+        if (use is { Basis: >= PremiseBasis.Guessed })
         {
             var statement = isAboutRetries ? $"a route or job requires {subject}" : $"production uses {subject}";
-            yield return new(PremiseKind.Behavior, statement, witness.Basis, at);
+            yield return new(PremiseKind.Behavior, statement, use.Basis, at);
         }
 
         if (finding.Properties.HasNoKnownKeyUse)
@@ -129,7 +119,7 @@ internal sealed class CodePremises(SystemModel system)
             yield return FindUnreadRetries(finding)
                 ?? new(PremiseKind.Protection, $"'{name}' in {at?.Path} does not retry{server}", PremiseBasis.Read, at);
         }
-        else if (IsAboutState(finding))
+        else if (finding.Rule.IsAboutInstances)
         {
             var premise = CreateBlocker(finding).Premise!;
             yield return MayUnreadModuleShareKeys(finding) ? premise with { Basis = PremiseBasis.Unknown } : premise;
@@ -152,7 +142,7 @@ internal sealed class CodePremises(SystemModel system)
     /// <summary>Returns the premise that the owner's missing packages do not protect an HTTP client; null if there are none.</summary>
     private Premise? FindUnreadRetries(CodeFinding finding)
     {
-        if (finding.RuleId != RuleIds.UnprotectedClient)
+        if (finding.Properties.IsDatabase)
         {
             return null;
         }

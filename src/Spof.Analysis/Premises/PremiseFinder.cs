@@ -23,7 +23,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
     {
         var serverUses =
             from row in assessment.FailureModes.Rows
-            where row.Weaknesses.Contains(finding.Fingerprint) && WeaknessIndex.IsAboutClient(finding.RuleId)
+            where row.Weaknesses.Contains(finding.Fingerprint) && finding is { Rule.Subject: RuleSubject.Client, TargetId: null }
             from premise in Create(assessment, row.TargetId)!.FindUses(row)
             select premise;
         var finder = Create(assessment, finding.TargetId);
@@ -139,7 +139,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
         var domain = finding switch
         {
             { Class: FailureClass.Host, Nodes.IsEmpty: true } => FailureDomainKind.Host,
-            { Class: FailureClass.Zone } or { RuleId: RuleIds.SingleCloudZone } => FailureDomainKind.Zone,
+            { Class: FailureClass.Zone } or { Rule.Subject: RuleSubject.Zones } => FailureDomainKind.Zone,
             _ => (FailureDomainKind?)null,
         };
         var causeId = domain is null ? finding.NodeId : finding.Witness.FirstOrDefault(finding.NodeId);
@@ -162,7 +162,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
             yield return _factory.CreateProgram(component);
         }
 
-        if (finding is { Class: FailureClass.Instance } or { RuleId: RuleIds.StateBlocksScaleOut })
+        if (finding is { Class: FailureClass.Instance } or { Rule.Subject: RuleSubject.Memory })
         {
             foreach (var premise in State.GetScaleOutBlockers(component).Select(blocker => blocker.Premise).OfType<Premise>())
             {

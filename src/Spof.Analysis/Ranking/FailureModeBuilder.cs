@@ -11,7 +11,7 @@ internal sealed class FailureModeBuilder
     private readonly DeploymentTarget _target;
     private readonly PrimaryFunction _function;
     private readonly LossCalculator _losses;
-    private readonly WeaknessIndex _weaknesses;
+    private readonly ILookup<string, Finding> _weaknesses;
     private readonly FailureModeNames _names;
     private readonly ProductionAlternatives _alternatives;
     private readonly Dictionary<string, Component> _components;
@@ -28,7 +28,7 @@ internal sealed class FailureModeBuilder
         _target = target;
         _function = function;
         _losses = losses;
-        _weaknesses = new(assessment, function);
+        _weaknesses = FindingsByDependency.Create(assessment, function);
         _components = target.Components.DistinctBy(c => c.Id).ToDictionary(c => c.Id);
         _findingsByNode = assessment.Findings.Where(f => f.TargetId == target.Id).ToLookup(f => f.NodeId);
         _names = new(_components);
@@ -53,9 +53,7 @@ internal sealed class FailureModeBuilder
         _unsharedStateNames =
         [
             .. assessment
-                .Findings.Where(f =>
-                    f is { RuleId: RuleIds.InMemoryLibraryState, Level: >= FindingLevel.Warning, IsAccepted: false }
-                )
+                .Findings.Where(f => f is { Properties.LostContent: not null, Level: >= FindingLevel.Warning, IsAccepted: false })
                 .Select(f => "the " + f.Properties.LostContent),
         ];
     }
@@ -64,7 +62,8 @@ internal sealed class FailureModeBuilder
     {
         var failures = _findingsByNode.SelectMany(findings => findings).Where(f => f.IsAboutFailure).ToList();
         var idsOnHost = failures.Where(f => f.Level > FindingLevel.None).SelectMany(f => f.Nodes);
-        var programIds = _function.Uses.Keys.Where(IsProgramWithoutReplicaCount).Except(_weaknesses.Keys).ToList();
+        var weakIds = _function.Uses.Keys.Where(_weaknesses.Contains).ToList();
+        var programIds = _function.Uses.Keys.Where(IsProgramWithoutReplicaCount).Except(weakIds).ToList();
         var otherIds = failures
             .Where(f => f.Level >= FindingLevel.Warning || new NodeId(f.NodeId).IsFailureDomain)
             .Select(f => f.NodeId);
@@ -74,7 +73,7 @@ internal sealed class FailureModeBuilder
             .Except(UnusedSettings.FindHosts(_target).Select(host => host.Id))
             .Except(programIds)
             .Union(otherIds)
-            .Union(_weaknesses.Keys)
+            .Union(weakIds)
             .Select(CreateRow)
             .Append(programIds.Count == 0 ? null : CreateProgramsRow(programIds))
             .Append(CreateIngressRow());
@@ -257,14 +256,14 @@ internal sealed class FailureModeBuilder
         weaknesses switch
         {
             [] => loss,
-            _ when weaknesses.TrueForAll(WeaknessIndex.IsAboutState) => new(
+            _ when weaknesses.TrueForAll(f => f.Rule.IsAboutData) => new(
                 LossKind.State,
                 null,
                 null,
                 BlocksRestart: false,
                 Share: 0
             ),
-            _ when !isRedundant || weaknesses.Exists(f => f.RuleId == RuleIds.SingleCloudZone) || loss.Kind != LossKind.Outage =>
+            _ when !isRedundant || weaknesses.Exists(f => f.Rule.Subject == RuleSubject.Zones) || loss.Kind != LossKind.Outage =>
                 loss,
             _ => loss with { Kind = LossKind.Failover, BlocksRestart = false },
         };

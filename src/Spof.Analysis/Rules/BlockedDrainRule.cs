@@ -16,6 +16,7 @@ internal sealed class BlockedDrainRule(TargetAnalysis analysis) : ISystemRule
         new FindingDraft
         {
             RuleId = RuleIds.BlockedDrain,
+            EquivalentChecks = ["kube-linter:pdb-max-unavailable", "kube-linter:pdb-min-available"],
             Severity = new(FindingEffect.Weakness),
             Message =
                 $"The PodDisruptionBudget of '{component.Name}' ({budget.Text}) allows no eviction. Node drains and cluster upgrades hang.",

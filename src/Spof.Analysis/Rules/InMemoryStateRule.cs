@@ -123,6 +123,8 @@ internal sealed class InMemoryStateRule : ISystemRule
         return new FindingDraft
         {
             RuleId = RuleIds.StateBlocksScaleOut,
+            Rule = new(RuleSubject.Memory, Cause: "state in memory", Action: "use a shared store"),
+            SubjectId = component.Id,
             Severity = new(FindingEffect.LostWork) { Mitigation = mitigation },
             Message = DescribeProblem(component, holders[0], mayRunSeveralInstances),
             NodeId = component.Id,

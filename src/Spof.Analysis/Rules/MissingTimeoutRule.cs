@@ -28,5 +28,9 @@ internal sealed class MissingTimeoutRule(CallFindingFactory findings) : ISystemR
             $"'{findings.GetServiceName(hop.From)}' calls '{findings.GetServiceName(hop.To)}' without a timeout, and no caller has one. If it hangs, requests to '{findings.GetServiceName(entryPoints[0])}' hang too.",
             Fix,
             [hop]
-        );
+        ) with
+        {
+            Rule = new(RuleSubject.Client, Cause: "no timeout", Action: "set a timeout"),
+            SubjectIds = [findings.GetComponentId(hop.To)],
+        };
 }

@@ -77,6 +77,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
         return new FindingDraft
         {
             RuleId = ruleId,
+            Rule = new(RuleSubject.Failure, Cause: "no spare capacity"),
             Severity = SeverityFacts.FromFailure(cascade.Loss.Class, FindingEffect.Overload),
             Message = DescribeProblem(cascade, component, name),
             NodeId = nodeId,

@@ -142,9 +142,13 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
     {
         var certainty = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
         var remedy = check.Fix is { } text ? Remedy.FromText(text) : ChooseFix(component);
+        var ruleId = GetRuleId(check.Kind);
+        var isAboutZones = ruleId == RuleIds.SingleCloudZone;
         return new FindingDraft
         {
-            RuleId = GetRuleId(check.Kind),
+            RuleId = ruleId,
+            Rule = isAboutZones ? new(RuleSubject.Zones, Cause: "one zone", Action: "use a second zone") : RuleTraits.Default,
+            SubjectId = isAboutZones ? component.Id : null,
             Severity = GetSeverityFacts(component, check),
             Message = DescribeProblem(component, check, dependents),
             NodeId = component.Id,

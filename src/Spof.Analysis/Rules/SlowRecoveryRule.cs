@@ -22,6 +22,8 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
         return new FindingDraft
         {
             RuleId = RuleIds.SlowRecovery,
+            Rule = new(RuleSubject.Client, Cause: "slow recovery", Action: "make it reconnect"),
+            SubjectId = recovery.Server.Id,
             Severity = GetSeverityFacts(recovery, affected),
             Message = $"After {trigger}, '{caller}' {delay.Effect} {delay.DescribeDuration()}.",
             NodeId = recovery.CallerId,

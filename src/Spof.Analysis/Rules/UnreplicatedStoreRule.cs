@@ -16,6 +16,8 @@ internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRu
         new FindingDraft
         {
             RuleId = RuleIds.UnreplicatedStore,
+            Rule = new(RuleSubject.Replication, Cause: "no replication"),
+            SubjectId = store.Id,
             Severity = new(FindingEffect.InconsistentData),
             Message =
                 $"'{store.Name}' runs {store.Instances} instances that do not replicate. Each connection reaches different data.",

@@ -4,36 +4,44 @@ using Spof.Shared;
 namespace Spof.Analysis.Severity;
 
 /// <summary>Finds what limits the harm of a code finding in the scanned system.</summary>
-internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses witnesses)
+internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
 {
     private readonly HashSet<string> _undeployedProjectIds = FindUndeployedProjectIds(system);
 
     private readonly HashSet<string> _commandLineToolIds = FindCommandLineToolIds(system);
 
     /// <summary>Returns the mitigation as a clause, or null if there is none.</summary>
-    public string? Find(CodeFinding finding, CodeWitness? witness) =>
-        finding.RuleId switch
+    public string? Find(CodeFinding finding, FindingUse? use) =>
+        finding switch
         {
-            _ when finding.Mitigation is { } mitigation => mitigation,
+            { Mitigation: { } mitigation } => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            RuleIds.UnprotectedClient => UnprotectedClientFindings.FindMitigation(finding, witness!),
-            RuleIds.DatabaseWithoutRetry when IsRepeatedInProject(finding) =>
+            { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
+                when use is not null && IsMarginal(finding, use) => MarginalUse.Reason,
+            { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
-            RuleIds.DatabaseWithoutRetry when IsRepeatedForContext(finding) =>
+            { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedForContext(finding) =>
                 "another warning reports the same cause for this database",
-            RuleIds.CriticalState when witness!.Basis == PremiseBasis.Guessed && IsStateOutsideCallGraph(finding) =>
+            { Rule.Subject: RuleSubject.Memory } when use!.Basis == PremiseBasis.Guessed && IsStateOutsideCallGraph(finding) =>
                 "no route, consumer or job is known to write or read it",
-            RuleIds.InMemoryDatabase when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
+            { Rule.Subject: RuleSubject.State, Properties.IsDatabase: true }
+                when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
                 "a sample uses it to run without a server",
-            RuleIds.DevelopmentOnlyHealthEndpoint
-                when !system.HasProductionDeployment && system.Gaps.Any(g => g.Deploys is not null) =>
+            { Rule.Use: RequiredUse.Probe } when !system.HasProductionDeployment && system.Gaps.Any(g => g.Deploys is not null) =>
                 "the deployment was not read, so no probe is known",
-            RuleIds.DevelopmentOnlyHealthEndpoint when finding.HasNoHttpProbe => "the deployment has no HTTP probe",
             _ => null,
         };
 
-    /// <summary>Returns true for state that <see cref="CodeWitnesses.RemoveUnusedCode"/> has removed from its project.</summary>
+    /// <summary>One route that ends an action of a user, such as a purchase, can be the primary function.</summary>
+    private static bool IsMarginal(CodeFinding finding, FindingUse use)
+    {
+        var failsWrite = !finding.Properties.OnlyReads && use.Failing?.Path.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
+        var counts = use.Clients.Select(client => client.EntryCount).Where(count => count.Requiring > 0);
+        return !failsWrite && MarginalUse.IsMarginal(finding.Properties.VendorCategory, [.. counts]);
+    }
+
+    /// <summary>Returns true for state that its project no longer lists, because no call graph contains it.</summary>
     private bool IsStateOutsideCallGraph(CodeFinding finding) =>
         !finding.Properties.HoldsConnections
         && !system
@@ -84,7 +92,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
             (other.RuleId, other.ProjectId, other.Level) == (finding.RuleId, finding.ProjectId, finding.Level)
             && other.Stated is null
             && IsAboutNamedClient(other)
-            && !witnesses.Find(other)!.IsRefuted
+            && !uses.Find(other)!.IsRefuted
         );
 
     /// <summary>
@@ -93,13 +101,14 @@ internal sealed class CodeFindingMitigations(SystemModel system, CodeWitnesses w
     private bool IsRepeatedForContext(CodeFinding finding) =>
         finding.Properties.ClientName is { } name
         && system.CodeFindings.Any(other =>
-            other is { RuleId: RuleIds.DatabaseWithoutRetry, Level: FindingLevel.Warning, Stated: null, Mitigation: null }
+            other.RuleId == finding.RuleId
+            && other is { Level: FindingLevel.Warning, Stated: null, Mitigation: null }
             && other.Properties.ClientName == name
             && other.Evidence[0].At.CompareTo(finding.Evidence[0].At) < 0
             && !_undeployedProjectIds.Contains(other.ProjectId)
             && !_commandLineToolIds.Contains(other.ProjectId)
             && (other.ProjectId == finding.ProjectId || SharesDatabase(finding, other))
-            && !witnesses.Find(other)!.IsRefuted
+            && !uses.Find(other)!.IsRefuted
         );
 
     private bool SharesDatabase(CodeFinding one, CodeFinding other)

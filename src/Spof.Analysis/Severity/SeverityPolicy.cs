@@ -23,7 +23,7 @@ internal static class SeverityPolicy
     }
 
     /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
-    public static SeverityDecision Decide(CodeFinding finding, CodeWitness? witness, CodeFindingMitigations mitigations)
+    public static SeverityDecision Decide(CodeFinding finding, FindingUse? use, CodeFindingMitigations mitigations)
     {
         if (finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
         {
@@ -31,9 +31,9 @@ internal static class SeverityPolicy
         }
 
         var reported = new SeverityDecision(finding.Level, [finding.Caveat ?? "this is the default severity of the rule"]);
-        if (witness is { IsRefuted: true })
+        if (use is { IsRefuted: true })
         {
-            return reported.Limit(FindingLevel.Note, witness.Reason);
+            return reported.Limit(FindingLevel.Note, use.Reason);
         }
 
         if (finding is { IsReplicated: true, Properties.IsMinorWithReplicas: false })
@@ -42,7 +42,7 @@ internal static class SeverityPolicy
         }
 
         return finding.Level == FindingLevel.Warning
-            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, witness))
+            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, use))
             : reported;
     }
 

@@ -25,6 +25,9 @@ internal sealed record ProgramEntryPoint(EntryKind Category, string Name, CallSc
     /// <summary>True for a hosted service's <c>StartAsync</c>, which is an entry point only if it leaves work running.</summary>
     public bool IsHostedServiceStart { get; init; }
 
+    /// <summary>True for the requests that a gateway forwards by its configuration. They pass only through its middleware.</summary>
+    public bool IsReverseProxy { get; init; }
+
     /// <summary>True if an MVC filter inspects the result, and can set an error status.</summary>
     public bool HasErrorResultFilter { get; init; }
 

@@ -23,7 +23,7 @@ internal static class FactExtractor
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var (clients, requestedClientNames) = HttpFacts.Extract(context, trees, cancellationToken);
+        var clients = HttpFacts.Extract(context, trees, cancellationToken);
         var connections = ConnectionExtractor.Extract(context, trees, cancellationToken);
 
         var grpcLibraries = clients.Facts.Any(c => c.IsGrpc)
@@ -33,13 +33,11 @@ internal static class FactExtractor
         return new CompilationFacts
         {
             Clients = clients.Facts,
-            RequestedClientNames = requestedClientNames,
             Connections = connections.Facts,
 
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),
             FirstAffinityEndpoint = AffinityEndpoints.FindFirst(context, cancellationToken),
             ProcessLocalUses = new ProcessLocalUses(context, trees, cancellationToken).Find(),
-            FirstGatewayEndpoint = GatewayEndpoints.FindFirstEndpoint(context, trees, cancellationToken),
             FilesWithDeadlines = CustomDeadlines.FindFiles(trees, cancellationToken),
             HasGrpcDeadlines = clients.Facts.Any(c => c.IsGrpc) && CustomDeadlines.MayExistForGrpcIn(trees, cancellationToken),
             OutageBehaviors = libraries.ToDictionary(

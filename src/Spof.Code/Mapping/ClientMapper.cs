@@ -1,6 +1,5 @@
+using Spof.Code.EntryPoints;
 using SpofAnalyzers.Clients;
-using SpofAnalyzers.Code;
-using SpofAnalyzers.Connections;
 using SpofAnalyzers.Interpreter;
 using SpofAnalyzers.Resilience;
 
@@ -13,7 +12,7 @@ internal static class ClientMapper
     /// Returns one dependency for the client's base address and one for each other absolute address in its calls. The result is
     /// empty for a client that is used only in development.
     /// </summary>
-    public static IEnumerable<MappedDependency> ToDependencies(ClientFact client, string assembly, ProjectKind kind)
+    public static IEnumerable<MappedDependency> ToDependencies(ClientFact client, string assembly)
     {
         if (client.IsDevelopmentOnly)
         {
@@ -23,7 +22,7 @@ internal static class ClientMapper
         var id = NodeId.FormatCode(assembly, client.Name);
         if (client.HedgingRoutes is { UnknownReason: null } routes)
         {
-            foreach (var routed in MapHedgingHosts(client, routes, id, kind))
+            foreach (var routed in MapHedgingHosts(client, routes, id))
             {
                 yield return routed;
             }
@@ -41,18 +40,12 @@ internal static class ClientMapper
         var baseAddressCalls = client.Calls.Where(c => !otherCalls.Contains(c)).ToArray();
         if (baseAddressCalls.Length > 0 || otherCalls.Count == 0 || baseAddress.Key is not null || !baseAddress.Endpoints.IsEmpty)
         {
-            var unknownReason =
-                baseAddressCalls.Length == 0 && otherCalls.Count > 0
-                    ? $"every analyzed call of '{client.Name}' uses an absolute URL with another host"
-                    : null;
             yield return CreateDependency(
                 client,
                 id,
                 baseAddress,
                 baseAddressCalls,
-                kind,
-                GetHostLocations(baseAddressCalls, callsSpecifyHost: !client.HasBaseAddress),
-                unknownReason
+                GetHostLocations(baseAddressCalls, callsSpecifyHost: !client.HasBaseAddress)
             );
         }
 
@@ -63,19 +56,13 @@ internal static class ClientMapper
                 id + "@" + group.Key,
                 group.First().Address,
                 [.. group.Select(c => c.Call)],
-                kind,
                 GetHostLocations([.. group.Select(c => c.Call)], callsSpecifyHost: true)
             );
         }
     }
 
     /// <summary>Returns one dependency for each hedging host. Each host is the fallback for the previous one.</summary>
-    private static IEnumerable<MappedDependency> MapHedgingHosts(
-        ClientFact client,
-        HedgingRoutes routes,
-        string id,
-        ProjectKind kind
-    )
+    private static IEnumerable<MappedDependency> MapHedgingHosts(ClientFact client, HedgingRoutes routes, string id)
     {
         var hosts = routes
             .Hosts.Select(h => (Address: AddressMapper.ToCodeAddress(h), h.Location))
@@ -85,18 +72,17 @@ internal static class ClientMapper
         foreach (var (i, (address, location)) in hosts.Index())
         {
             var hostId = i == 0 ? id : id + "@" + GetAddressKey(address);
-            var mapped = CreateDependency(client, hostId, address, client.Calls, kind, [location]);
-            var isHardWithFallback = mapped.Dependency.Strength == DependencyStrength.Hard && i < hosts.Length - 1;
-            var strength = isHardWithFallback ? DependencyStrength.Soft : mapped.Dependency.Strength;
-            var dependency = mapped.Dependency with
+            var isLast = i == hosts.Length - 1;
+            var mapped = CreateDependency(client, hostId, address, client.Calls, [location]) with
             {
-                Strength = strength,
-                AlternativeTo = previousId is null ? [] : [previousId],
+                Hedging = isLast ? null : (CallDependencyStrength.Soft, "a hedging handler sends the call to another host"),
             };
-            yield return mapped with
-            {
-                Dependency = dependency,
-            };
+            yield return previousId is null
+                ? mapped
+                : mapped with
+                {
+                    Dependency = FallbackDependencyLinker.MarkAsFallback(mapped, [previousId], isLast),
+                };
             previousId = hostId;
         }
     }
@@ -106,115 +92,43 @@ internal static class ClientMapper
     /// <param name="id">The id of the dependency.</param>
     /// <param name="address">The address of the dependency.</param>
     /// <param name="calls">The calls to that address.</param>
-    /// <param name="kind">The kind of the project.</param>
     /// <param name="hostLocations">The locations that specify the host, if the client does not.</param>
-    /// <param name="unknownReason">The reason for an unknown strength; null to derive it from the calls.</param>
     private static MappedDependency CreateDependency(
         ClientFact client,
         string id,
         CodeAddress address,
         IReadOnlyList<ClientCallSite> calls,
-        ProjectKind kind,
-        IEnumerable<Location> hostLocations,
-        string? unknownReason = null
+        IEnumerable<Location> hostLocations
     )
     {
-        var strength = GetStrength(client, calls);
-        var decisiveCalls = strength == DependencyStrength.Hard ? MappedDependency.GetDecisiveCalls(calls) : calls;
-        var technology = client.IsGrpc ? TechnologyIds.Grpc : TechnologyIds.Http;
-        var access =
-            decisiveCalls.Count > 0 && decisiveCalls.All(c => !c.IsUnsafeHttpMethod) ? AccessModes.Read : AccessModes.Both;
-        var usePhase = decisiveCalls.Count == 0 ? UsePhase.Request : decisiveCalls.Aggregate((UsePhase)0, (p, c) => p | c.Phase);
-        return new MappedDependency(
-            new CodeDependency
+        var dependency = new CodeDependency
+        {
+            Id = id,
+            Technology = client.IsGrpc ? TechnologyIds.Grpc : TechnologyIds.Http,
+            Name = client.Name,
+            ClientIds = MappedDependency.GetClientIds(client.Id, client.ExternalRegistration ?? client.Location),
+            Address = address,
+            Resilience = ResilienceMapper.ToResilience(client, calls),
+            Callers = calls switch
             {
-                Id = id,
-                Technology = technology,
-                Name = client.Name,
-                Address = address,
-                Resilience = ResilienceMapper.ToResilience(client, calls),
-                Strength = strength,
-                Access = access,
-                Callers =
-                    calls.Count > 0 && calls.All(c => c.UnusedContainingTypeName is not null)
-                        ? ClientCallers.None
-                        : ClientCallers.Any,
-                Phase = PhaseMapper.ToPhase(usePhase, kind),
-                Evidence = EvidenceMapper.ToEvidence(
-                    client.IsMatchedByName,
-                    [.. hostLocations, client.Location, client.ExternalRegistration, .. calls.Select(c => c.Location)]
-                ),
-                Unknowns =
-                    strength == DependencyStrength.Unknown
-                    && (unknownReason ?? GetUnknownStrengthReason(client, calls)) is { } reason
-                        ? [new UnknownFact(UnknownFact.StrengthSubject, reason, EvidenceMapper.ToEvidence(client.Location)?.At)]
-                        : [],
+                [] => client.IsGrpc ? ClientCallers.Known : ClientCallers.Any,
+                _ => calls.All(call => call.UnusedContainingTypeName is not null) ? ClientCallers.None : ClientCallers.Known,
             },
-            calls
-        );
-    }
-
-    /// <summary>
-    /// Returns hard if the failure of any call reaches its caller, and soft if every call has a fallback value. The strength is
-    /// unknown for an unused client, and for a fallback strategy, which can either return a value or call another host.
-    /// </summary>
-    private static DependencyStrength GetStrength(ClientFact client, IReadOnlyList<ClientCallSite> calls)
-    {
-        if (calls.Count == 0)
+            Evidence = EvidenceMapper.ToEvidence(
+                client.IsMatchedByName,
+                [.. hostLocations, client.Location, client.ExternalRegistration, .. calls.Select(c => c.Location)]
+            ),
+        };
+        var mapped = new MappedDependency(dependency.WithUnknownStrength(CodeDependency.UnreachedReason), calls, uniqueId =>
+            DeclaredDependencies.FromClient(uniqueId, client, calls)
+        )
         {
-            return DependencyStrength.Unknown;
-        }
-
-        if (calls.All(c => c.Outcome == CallOutcome.Substitutes))
-        {
-            return DependencyStrength.Soft;
-        }
-
-        var isUnknown =
-            client.Use != ClientUse.Used
-            || client.Resilience.HasFallback == true
-            || client.HedgingRoutes is { UnknownReason: not null }
-            || !calls.Any(c => c.IsFailurePropagated);
-        return isUnknown ? DependencyStrength.Unknown : DependencyStrength.Hard;
-    }
-
-    /// <summary>
-    /// Returns the reason for an unknown strength; null if there are no visible calls, as for a generated client.
-    /// </summary>
-    private static string? GetUnknownStrengthReason(ClientFact client, IReadOnlyList<ClientCallSite> calls)
-    {
-        if (client.Use != ClientUse.Used)
-        {
-            return $"'{client.Name}' is registered, but the analyzed code never uses it";
-        }
-
-        if (calls.Count == 0)
-        {
-            return null;
-        }
-
-        var failsCaller = calls.Any(c => c.IsFailurePropagated);
-        var callInUnusedType = calls.FirstOrDefault(c =>
-            c.UnusedContainingTypeName is not null && c.Outcome != CallOutcome.Substitutes
-        );
-        if (callInUnusedType is { UnusedContainingTypeName: { } type } && !failsCaller)
-        {
-            return $"the analyzed code never uses '{type}'";
-        }
-
-        if (client.IsMatchedByName && calls.All(c => c.Outcome == CallOutcome.Unknown))
-        {
-            return $"the calls of '{client.Name}' are matched by name only, so it is unknown whether the caller fails";
-        }
-
-        if (!failsCaller)
-        {
-            return $"a handler catches failures of '{client.Name}', and the code after it does not show whether the caller fails";
-        }
-
-        return client.HedgingRoutes is { UnknownReason: { } reason }
-            ? $"a hedging handler sends the calls of '{client.Name}' to other hosts, and {reason}"
-            : $"'{client.Name}' has a fallback, but the code does not show whether the fallback works without it";
+            Hedging = client.HedgingRoutes?.UnknownReason is { } reason
+                ? (CallDependencyStrength.Unknown, $"a hedging handler sends the call to other hosts, and {reason}")
+                : null,
+        };
+        var onlyReads = calls.Count > 0 && !mapped.DecisiveCalls.Any(call => call.IsUnsafeHttpMethod);
+        return onlyReads ? mapped with { Dependency = mapped.Dependency with { Access = AccessModes.Read } } : mapped;
     }
 
     /// <summary>Returns the locations of the calls that specify the host; empty if the client itself specifies it.</summary>

@@ -26,7 +26,8 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
             return null;
         }
 
-        var deferred = new DeferredFinding(mapped)
+        var message = finding.CreateMessage();
+        var deferred = new DeferredFinding(mapped, message.Problem, message.Action)
         {
             WithSeveralInstances = finding.MultiReplicaImpact?.Consequence,
             SharedPath = finding.MultiReplicaImpact?.Path,
@@ -46,7 +47,7 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
         var isInBranch = RegistrationConditions.IsConditional(node);
 
         // A setting in a caller often leaves the jobs to one of several programs.
-        var runsJobs = node is TypeDeclarationSyntax || mapped.RuleId == Shared.RuleIds.InMemoryJobStore;
+        var runsJobs = node is TypeDeclarationSyntax || mapped.Properties.ContainsKey(Shared.FindingKeys.RunsJobs);
         return deferred with
         {
             IsInBranch = isInBranch,
@@ -64,6 +65,7 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
 
         return new DeferredConnection(
             AddressMapper.ToCodeAddress(address),
+            use.Check.ToString(),
             use.Driver.ToString(),
             use.Name,
             [.. use.Options],

@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Spof.Code.EntryPoints;
 using Spof.Code.Projects;
 using Spof.Libraries;
 using Spof.Shared;
@@ -11,12 +12,12 @@ namespace Spof.Code.Mapping;
 /// <summary>Converts the facts of a compilation to the dependencies and state of a project, in a deterministic order.</summary>
 internal static class FactMapper
 {
-    public static ImmutableArray<CodeDependency> MapDependencies(CompilationFacts facts, ProjectFile project)
+    public static List<MappedDependency> MapDependencies(CompilationFacts facts, ProjectFile project)
     {
         var grpcBehavior = facts.OutageBehaviors.FirstOrDefault(behavior => behavior.Key.Server == Server.Grpc).Value;
         var clients =
             from client in facts.Clients
-            from mapped in ClientMapper.ToDependencies(client, project.LogicalName, project.Kind)
+            from mapped in ClientMapper.ToDependencies(client, project.LogicalName)
             let behavior = client.IsGrpc ? grpcBehavior : null
             select mapped with
             {
@@ -24,13 +25,17 @@ internal static class FactMapper
             };
         var connections =
             from connection in facts.Connections
+            where !connection.IsDevelopmentOnly
             let behavior = connection.Library is { } library ? facts.OutageBehaviors.GetValueOrDefault(library) : null
             let options = EndpointParser.Parse(connection.Address.Text ?? "", connection.Server.ConnectionStringFormat).Options
-            from dependency in ConnectionMapper.ToDependencies(connection, project.LogicalName, project.Kind)
-            select new MappedDependency(OutageBehaviorMapper.AddBehavior(dependency, behavior, options), []);
+            let dependency = ConnectionMapper.ToDependency(connection, project.LogicalName)
+            select new MappedDependency(OutageBehaviorMapper.AddBehavior(dependency, behavior, options), [], id =>
+                DeclaredDependencies.FromConnection(id, connection)
+            );
         var sorted = clients
             .Concat(connections)
             .Select(d => ApplyDeadlines(d, facts))
+            .Select(d => project.Kind == ProjectKind.Worker ? MoveToBackground(d) : d)
             .OrderBy(d => d.Dependency.Id, StringComparer.Ordinal)
             .ThenBy(d => d.Dependency.Evidence.Length > 0 ? d.Dependency.Evidence[0].At : null);
         return FallbackDependencyLinker.LinkFallbacks(MakeIdsUnique(sorted));
@@ -71,6 +76,15 @@ internal static class FactMapper
             ProjectKind.Library => ApplicationKind.Library,
             _ => ApplicationKind.Tool,
         };
+
+    /// <summary>No caller waits for the work of a worker.</summary>
+    private static MappedDependency MoveToBackground(MappedDependency mapped) =>
+        mapped.Dependency.Phase == UsagePhases.Request
+            ? mapped with
+            {
+                Dependency = mapped.Dependency with { Phase = UsagePhases.Background },
+            }
+            : mapped;
 
     private static MappedDependency ApplyDeadlines(MappedDependency mapped, CompilationFacts facts)
     {

@@ -1,3 +1,5 @@
+using SpofAnalyzers.Interpreter;
+
 namespace Spof.Code.Mapping;
 
 /// <summary>
@@ -5,50 +7,45 @@ namespace Spof.Code.Mapping;
 /// </summary>
 internal static class FallbackDependencyLinker
 {
-    public static ImmutableArray<CodeDependency> LinkFallbacks(IReadOnlyList<MappedDependency> dependencies)
+    public static List<MappedDependency> LinkFallbacks(List<MappedDependency> dependencies)
     {
-        var dependencyIdsByCallLocation = dependencies
-            .SelectMany(d => d.Calls.Select(c => (c.Location, d.Dependency.Id)))
-            .ToLookup(c => c.Location, c => c.Id);
-        return [.. dependencies.Select(d => LinkFallbacks(d, dependencyIdsByCallLocation))];
+        var idsByCall = dependencies
+            .SelectMany(mapped => mapped.Calls.Select(call => (call.Location, mapped.Dependency.Id)))
+            .ToLookup(call => call.Location, call => call.Id);
+        return dependencies.ConvertAll(mapped => mapped with { Dependency = LinkFallback(mapped, idsByCall) });
     }
 
-    private static CodeDependency LinkFallbacks(MappedDependency mapped, ILookup<Location, string> dependencyIdsByCallLocation)
+    /// <summary>Returns a fallback that is hard if the caller fails with it, and soft if another fallback follows.</summary>
+    public static CodeDependency MarkAsFallback(MappedDependency mapped, ImmutableArray<string> primaryIds, bool isLast = true)
     {
-        var dependency = mapped.Dependency;
-        var decisiveCalls = MappedDependency.GetDecisiveCalls(mapped.Calls);
-        if (decisiveCalls.Count == 0 || !decisiveCalls.All(c => c.IsFallback))
+        var fallback = mapped.Dependency with { AlternativeTo = primaryIds, Unknowns = [] };
+        if (isLast && mapped.Calls.Any(call => call.IsFailurePropagated))
         {
-            return dependency;
+            return fallback with { Strength = DependencyStrength.Hard };
         }
 
-        var primaryIds = decisiveCalls
-            .SelectMany(c => c.PrimaryCallLocations)
-            .SelectMany(l => dependencyIdsByCallLocation[l])
-            .Distinct()
-            .Order(StringComparer.Ordinal)
-            .ToImmutableArray();
+        return !isLast || mapped.Calls.All(call => call.Outcome == CallOutcome.Substitutes)
+            ? fallback with
+            {
+                Strength = DependencyStrength.Soft,
+            }
+            : fallback.WithUnknownStrength($"the code does not show whether the caller fails without '{fallback.Name}'");
+    }
+
+    private static CodeDependency LinkFallback(MappedDependency mapped, ILookup<Location, string> idsByCall)
+    {
+        var calls = mapped.DecisiveCalls;
+        ImmutableArray<string> primaryIds =
+        [
+            .. calls
+                .SelectMany(call => call.PrimaryCallLocations)
+                .SelectMany(location => idsByCall[location])
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
+
         // Calling the same dependency again is a retry, not a fallback.
-        if (primaryIds.Contains(dependency.Id))
-        {
-            return dependency;
-        }
-
-        if (primaryIds.Length > 0)
-        {
-            return dependency with { AlternativeTo = primaryIds };
-        }
-
-        if (dependency.Strength != DependencyStrength.Hard)
-        {
-            return dependency;
-        }
-
-        var unknown = new UnknownFact(
-            UnknownFact.StrengthSubject,
-            $"'{dependency.Name}' is called only after another call fails, and the code does not show which one",
-            EvidenceMapper.ToEvidence(decisiveCalls[0].Location)?.At
-        );
-        return dependency with { Strength = DependencyStrength.Unknown, Unknowns = [unknown] };
+        var isFallback = !primaryIds.IsEmpty && calls.All(call => call.IsFallback) && !primaryIds.Contains(mapped.Dependency.Id);
+        return isFallback ? MarkAsFallback(mapped, primaryIds) : mapped.Dependency;
     }
 }

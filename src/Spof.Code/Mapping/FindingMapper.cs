@@ -1,6 +1,7 @@
 using Spof.Code.Packages;
 using Spof.Shared;
 using SpofAnalyzers.Rules;
+using AnalyzerTraits = SpofAnalyzers.Rules.Traits.RuleTraits;
 
 namespace Spof.Code.Mapping;
 
@@ -15,6 +16,7 @@ internal static class FindingMapper
         var cause = properties.IsRegisteredByLibrary ? finding.AdditionalLocations[0] : finding.Location;
         var package = DecompiledFile.Find(cause.SourceTree)?.PackageId;
         var prefix = package is null ? "" : $"In package '{package}': ";
+        var message = finding.CreateMessage();
 
         return new CodeFinding(
             finding.Rule.Id,
@@ -25,7 +27,7 @@ internal static class FindingMapper
                 DiagnosticSeverity.Info => FindingLevel.Note,
                 _ => FindingLevel.None,
             },
-            prefix + finding.FormatMessage(),
+            prefix + message.Format(),
             prefix + finding.Fix,
             GetNodeId(finding, assembly, properties),
             NodeId.FormatCode(assembly),
@@ -37,7 +39,10 @@ internal static class FindingMapper
             properties
         )
         {
-            Statement = prefix + finding.FormatStatement(),
+            Rule = ToModel(RuleCatalog.GetTraits(finding.Rule.Id)),
+            ClientId = finding.ClientId is { } id ? Redaction.RedactText(id) : null,
+            Statement = prefix + message.FormatStatement(),
+            Consequence = message.Consequence,
             Caveat = finding.Caveat,
         };
     }
@@ -46,6 +51,13 @@ internal static class FindingMapper
         acceptance is not null && EvidenceMapper.ToEvidence(acceptance.AttributeLocation) is { } evidence
             ? new DeclaredAcceptance(acceptance.Owner, acceptance.Reason, acceptance.Until, evidence.At)
             : null;
+
+    private static RuleTraits ToModel(AnalyzerTraits traits) =>
+        new((RuleSubject)traits.Subject, (RequiredUse)traits.Use, traits.Cause, traits.Action)
+        {
+            Content = traits.Content,
+            IncludedIn = traits.IncludedIn,
+        };
 
     /// <summary>
     /// Uses the configuration key as the text of configuration evidence, because the line can contain a password.

@@ -33,11 +33,12 @@ internal static class ProgramEntryPointMapper
         var dapr = new DaprIntrinsics(idPrefix);
         var subscriptions = new DaprSubscriptions(dapr, graph);
         graph.Intrinsics.Insert(0, dapr);
-        var results = ProgramAnalysis.Run(graph, new(source.Packages, source.Models, cache), subscriptions.ApplySubscriptions);
+        var all = ProgramAnalysis.Run(graph, new(source.Packages, source.Models, cache), subscriptions.ApplySubscriptions);
+        var proxy = all.FirstOrDefault(result => result.Entry.IsReverseProxy);
+        var results = all.Where(result => result != proxy).ToList();
+        var ownEndpoints = results.FindAll(result => IsOwnEndpoint(result.Entry, proxy?.Entry));
 
-        var used = results
-            .SelectMany(result => result.Dependencies, (_, entryDependency) => entryDependency.Dependency)
-            .ToHashSet();
+        var used = all.SelectMany(result => result.Dependencies, (_, entryDependency) => entryDependency.Dependency).ToHashSet();
         var added = table
             .AddedDependencies.Where(used.Contains)
             .OrderBy(dependency => dependency.Id, StringComparer.Ordinal)
@@ -84,6 +85,13 @@ internal static class ProgramEntryPointMapper
             OrdinalComparisons = [.. graph.OrdinalComparisons.Select(pair => new OrdinalComparison(pair.Key, pair.Text))],
             ReachedCode = ReachedCodeMapper.Map(graph, results),
             WebServer = new WebServerReader(graph, results).Read(),
+            OwnEndpoint = ownEndpoints.Select(own => evidencePool.GetEvidence(own.Entry.Location)).MinBy(line => line.At),
+            DependenciesOfOwnEndpoints =
+            [
+                .. ownEndpoints
+                    .SelectMany(own => own.Dependencies, (_, use) => use.Dependency.Id)
+                    .Except(proxy?.Dependencies.Select(use => use.Dependency.Id) ?? []),
+            ],
             UsesQuorumQueues = MessageFactFinder.HasQuorumQueueRequest(graph),
             Statistics = new(graph.ReachedBodies.Count(), graph.ContextCount, graph.StepCount, graph.FailurePassCount),
             IsHostless = HostlessPrograms.IsHostless(graph, results),
@@ -117,6 +125,12 @@ internal static class ProgramEntryPointMapper
                 }
             );
 
+    /// <summary>Returns true for a request that a gateway handles itself, other than a health check.</summary>
+    private static bool IsOwnEndpoint(ProgramEntryPoint entry, ProgramEntryPoint? proxy) =>
+        proxy is not null
+        && entry is { IsWeb: true, Category: not EntryKind.Health, MappingCall: null or { Name: not "MapForwarder" } }
+        && entry.Location != proxy.Location;
+
     private static IEnumerable<ConditionalDependency> FindConditionalDependencies(
         IEnumerable<RemoteDependency> dependencies,
         CallGraph graph
@@ -142,12 +156,14 @@ internal static class ProgramEntryPointMapper
             return declared with { Id = dependency.Id, Address = address, AlternativeTo = [] };
         }
 
+        var name = dependency.Id[idPrefix.Length..].Split('@')[0];
         return new()
         {
             Id = dependency.Id,
             Technology = JsonNamingPolicy.CamelCase.ConvertName(dependency.Server.Name),
             CustomServer = ConnectionMapper.ToCustomServer(dependency.Server),
-            Name = dependency.Id[idPrefix.Length..].Split('@')[0],
+            Name = name,
+            ClientIds = MappedDependency.GetClientIds(name, dependency.CreatedAt),
             Address = address,
             Region = dependency.Region,
             MajorityOf = majorityOf.IsEmpty ? null : majorityOf,
@@ -201,16 +217,14 @@ internal static class ProgramEntryPointMapper
             WritesAt = result.Write is null ? null : evidencePool.GetEvidence(result.Write).At,
         };
 
-    private static ProgramEntryDependency ToModel(
-        EntryDependency dependency,
-        ProgramEntryPoint entry,
-        EvidencePool evidencePool
-    ) =>
-        new(
+    private static ProgramEntryDependency ToModel(EntryDependency dependency, ProgramEntryPoint entry, EvidencePool evidencePool)
+    {
+        var hedging = dependency.Strength == CallDependencyStrength.Hard ? dependency.Dependency.Hedging : null;
+        return new(
             dependency.Dependency.Id,
-            (DependencyStrength)dependency.Strength,
+            (DependencyStrength)(hedging?.Strength ?? dependency.Strength),
             dependency.Operation == StoreOperation.Read ? AccessModes.Read : AccessModes.Both,
-            dependency.Reason?.Text,
+            hedging?.Reason ?? dependency.Reason?.Text,
             evidencePool.CreateChain(dependency.Path)
         )
         {
@@ -226,6 +240,7 @@ internal static class ProgramEntryPointMapper
             TakesLock = dependency.Operation == StoreOperation.Lock,
             IsAlternative = dependency.IsAlternative,
         };
+    }
 
     private static string GetSubject(UnresolvedTarget target) =>
         target switch

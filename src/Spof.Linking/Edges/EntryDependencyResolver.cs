@@ -1,13 +1,11 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Derives the strength and phase of dependencies from the entry points of a program. A call that no entry point reaches is not a
-/// hard dependency.
+/// Derives the strength and phase of each client from the calls that the entry points of a program make. A client that they do
+/// not reach keeps the strength that its library model states, which is usually unknown.
 /// </summary>
 internal sealed class EntryDependencyResolver
 {
-    private const string UnreachedReason = "no route or job is known to call it, but a library may";
-
     private static readonly Weakness UnhandledException = new(
         WeaknessKind.UnhandledException,
         "A failed call in a timer, a thread or an 'async void' method ends the process.",
@@ -15,7 +13,7 @@ internal sealed class EntryDependencyResolver
     );
 
     private readonly ProgramEntry[] _entries;
-    private readonly ILookup<string, (ProgramEntry Entry, ProgramEntryDependency Need)> _usesByDependencyId;
+    private readonly ILookup<string, EntryCall> _callsByDependencyId;
 
     /// <summary>The technologies that routes and jobs call.</summary>
     private readonly HashSet<string> _calledTechnologies;
@@ -23,170 +21,12 @@ internal sealed class EntryDependencyResolver
     public EntryDependencyResolver(CodeProject program, IEnumerable<CodeDependency> dependencies)
     {
         // The dependencies of a health endpoint affect restarts and routing, not responses.
-        _entries = [.. program.Entries.Where(e => e.Kind != EntryKind.Health)];
-        _usesByDependencyId = _entries
-            .SelectMany(e => e.Needs, (e, n) => (Entry: e, Need: n))
-            .ToLookup(n => n.Need.Dependency, StringComparer.Ordinal);
+        _entries = [.. program.Entries.Where(entry => entry.Kind != EntryKind.Health)];
+        _callsByDependencyId = EntryCall.IndexByDependency(_entries);
         _calledTechnologies =
         [
-            .. dependencies.Where(d => _usesByDependencyId[d.Id].Any(IsUseAfterStartup)).Select(d => d.Technology),
+            .. dependencies.Where(d => _callsByDependencyId[d.Id].Any(call => call.IsAfterStartup)).Select(d => d.Technology),
         ];
-    }
-
-    /// <summary>
-    /// Returns the dependency with the combined strength and phase of all entry points. A second dependency follows if a library
-    /// requires the server in a new instance, whatever the entry points do.
-    /// </summary>
-    public IEnumerable<CodeDependency> Resolve(CodeDependency dependency) =>
-        FindCrashes(dependency).Concat(ResolveUses(dependency));
-
-    /// <summary>Returns a dependency of the whole program if a failed call ends the process.</summary>
-    private IEnumerable<CodeDependency> FindCrashes(CodeDependency dependency)
-    {
-        var uses = _usesByDependencyId[dependency.Id];
-        var isRequiredAnyway = uses.Any(use =>
-            use is { Entry.Kind: not EntryKind.Startup, Need: { Level: DependencyStrength.Hard, EndsProcess: false } }
-        );
-        var crashes = uses.Select(use => use.Need).Where(need => need is { EndsProcess: true, Level: DependencyStrength.Hard });
-        return crashes
-            .Take(1)
-            .Select(crash =>
-                dependency with
-                {
-                    Id = dependency.Id + "@crash",
-                    Strength = DependencyStrength.Hard,
-                    Phase = UsagePhases.Request,
-                    Access = AccessModes.Both,
-                    Weakness = isRequiredAnyway ? null : UnhandledException,
-                    Evidence = [crash.Chain[^1]],
-                    Unknowns = [],
-                }
-            );
-    }
-
-    private IEnumerable<CodeDependency> ResolveUses(CodeDependency dependency)
-    {
-        var uses = _usesByDependencyId[dependency.Id].ToArray();
-        var libraryUses = uses.Select(use => use.Need).Where(need => need.IsLibraryUse).ToArray();
-        if (libraryUses.Length == 0)
-        {
-            var applied = Apply(dependency);
-            var isUnreached = applied is { Strength: not DependencyStrength.Hard, Unknowns: [{ Reason: UnreachedReason }] };
-            var isHandledByRoutes = applied.Strength == DependencyStrength.Soft && dependency.Strength != DependencyStrength.Soft;
-            var isRequiredOnlyAtStartup =
-                (isUnreached && Array.Exists(uses, IsRequiredByNewInstance))
-                || (
-                    isHandledByRoutes
-                    && Array.Exists(uses, use => use is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard })
-                );
-            return isRequiredOnlyAtStartup
-                ? [applied with { Phase = applied.Phase & ~UsagePhases.Startup }, CreateStartupUse(dependency)]
-                : [applied];
-        }
-
-        var isReadAtStartup = Array.Exists(libraryUses, need =>
-            need.Level is DependencyStrength.Hard or DependencyStrength.Start
-        );
-        var isRequiredAtStartup = isReadAtStartup || Array.Exists(uses, IsRequiredByNewInstance);
-        var atStartup = CreateStartupUse(dependency) with { IsReadAtStartup = isReadAtStartup };
-        var isCalled = Array.Exists(uses, IsUseAfterStartup);
-        var afterStartup = isCalled
-            ? Apply(dependency)
-            : ApplyLibraryUse(dependency, libraryUses.MaxBy(need => need.Level == DependencyStrength.Unknown)!);
-        afterStartup = afterStartup with { Phase = afterStartup.Phase & ~UsagePhases.Startup };
-        return isRequiredAtStartup ? [afterStartup, atStartup] : [afterStartup];
-    }
-
-    private static CodeDependency CreateStartupUse(CodeDependency dependency) =>
-        dependency with
-        {
-            Id = dependency.Id + CodeDependency.StartupIdSuffix,
-            Strength = DependencyStrength.Hard,
-            Phase = UsagePhases.Startup,
-            Unknowns = [],
-        };
-
-    private static bool IsRequiredByNewInstance((ProgramEntry Entry, ProgramEntryDependency Need) use) =>
-        use is { Need.Level: DependencyStrength.Start } or { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard };
-
-    private static bool IsUseAfterStartup((ProgramEntry Entry, ProgramEntryDependency Need) use) =>
-        use.Entry.Kind != EntryKind.Startup && use.Need.Level > DependencyStrength.Start;
-
-    /// <summary>Returns what a running instance needs of a dependency that only a library uses.</summary>
-    private static CodeDependency ApplyLibraryUse(CodeDependency dependency, ProgramEntryDependency use) =>
-        use.Level == DependencyStrength.Unknown
-            ? dependency with
-            {
-                Strength = DependencyStrength.Unknown,
-                Phase = UsagePhases.Request,
-                Unknowns = [CreateUnknownStrength(use)],
-            }
-            : dependency with
-            {
-                Strength = DependencyStrength.Soft,
-                Phase = UsagePhases.Background,
-                Unknowns = [],
-            };
-
-    private static UnknownFact CreateUnknownStrength(ProgramEntryDependency use) =>
-        new(UnknownFact.StrengthSubject, use.Reason!, use.Chain.FirstOrDefault()?.At);
-
-    /// <summary>Returns the dependency as the entry points use it, or unchanged if no entry point is known.</summary>
-    private CodeDependency Apply(CodeDependency dependency)
-    {
-        if (_entries.Length == 0 || !dependency.AlternativeTo.IsEmpty)
-        {
-            return dependency;
-        }
-
-        var uses = _usesByDependencyId[dependency.Id].ToArray();
-        var usesAfterStartup = Array.FindAll(uses, IsUseAfterStartup);
-        var isRequiredAtStartup = Array.Exists(uses, n =>
-            n is { Entry.Kind: EntryKind.Startup, Need.Level: DependencyStrength.Hard }
-        );
-        if (isRequiredAtStartup && dependency.Strength != DependencyStrength.Soft)
-        {
-            dependency = dependency with { Phase = dependency.Phase | UsagePhases.Startup };
-        }
-
-        if (usesAfterStartup.Length == 0)
-        {
-            var hasWorkAfterStartup = Array.Exists(_entries, e => e.Kind != EntryKind.Startup);
-            if (uses.Length > 0 && hasWorkAfterStartup && IsUsedOnlyByExplicitCalls(dependency))
-            {
-                return isRequiredAtStartup || DaprEdges.IsDaprCall(dependency)
-                    ? dependency with
-                    {
-                        Phase = UsagePhases.Startup,
-                    }
-                    : ApplyStartupCalls(dependency, uses.Select(use => use.Need));
-            }
-
-            if (uses.Length == 0 && dependency.Callers == ClientCallers.None && IsUsedOnlyByExplicitCalls(dependency))
-            {
-                return dependency with { Strength = DependencyStrength.Soft, Phase = UsagePhases.Background, Unknowns = [] };
-            }
-
-            if (uses.Length == 0 && !MayBeCalledByLibrary(dependency))
-            {
-                return MarkAsUncalled(dependency);
-            }
-
-            return hasWorkAfterStartup ? WeakenUnreached(dependency) : dependency;
-        }
-
-        var (_, strongest) = usesAfterStartup.MaxBy(n => n.Need.Level);
-        var areCallersKnown =
-            IsUsedOnlyByExplicitCalls(dependency) && !Array.Exists(uses, use => use.Entry.Kind == EntryKind.Other);
-        return dependency with
-        {
-            Callers = areCallersKnown ? ClientCallers.Known : ClientCallers.Any,
-            Strength = ToEdgeStrength(strongest.Level),
-            Phase = usesAfterStartup.Aggregate(dependency.Phase & UsagePhases.Startup, (sum, use) =>
-                sum | GetPhase(use.Entry.Kind, use.Need)
-            ),
-            Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
-        };
     }
 
     /// <summary>
@@ -195,88 +35,157 @@ internal sealed class EntryDependencyResolver
     public static DependencyStrength ToEdgeStrength(DependencyStrength strength) =>
         strength == DependencyStrength.Start ? DependencyStrength.Hard : strength;
 
-    /// <summary>Returns true if a library may use the dependency without a call in source, as with a session store.</summary>
-    private static bool MayBeCalledByLibrary(CodeDependency dependency) =>
-        !IsUsedOnlyByExplicitCalls(dependency)
-        || (dependency.Strength == DependencyStrength.Unknown && dependency.Technology != TechnologyIds.Grpc);
-
     /// <summary>
-    /// Weakens a dependency that no entry point calls. No route needs it, unless an unresolved call of that route reaches it.
+    /// Returns the client as running instances use it. Further dependencies represent a call whose failure ends the process, and
+    /// a stronger use at startup.
     /// </summary>
-    private CodeDependency MarkAsUncalled(CodeDependency dependency)
+    public IEnumerable<CodeDependency> Resolve(CodeDependency client)
     {
-        var unresolvedCall = _entries.SelectMany(e => e.GetUnresolvedWork()).FirstOrDefault();
-        if (unresolvedCall is null)
+        var calls = _callsByDependencyId[client.Id].ToList();
+        if (FindCrash(client, calls) is { } crash)
         {
-            return dependency with
-            {
-                Strength = DependencyStrength.Soft,
-                Phase = UsagePhases.Background,
+            yield return crash;
+        }
 
-                // The callers do not matter for a client that has a fallback.
-                Callers = dependency.Strength == DependencyStrength.Soft ? ClientCallers.Known : ClientCallers.Unresolved,
+        // The strength of a fallback describes its whole chain.
+        if (_entries.Length == 0 || !client.AlternativeTo.IsEmpty)
+        {
+            yield return client;
+            yield break;
+        }
+
+        var running = ResolveRunning(client, calls);
+        var startupCalls = calls.FindAll(call => call.IsRequiredByNewInstance);
+        var isReadAtStartup = startupCalls.Exists(call => call.Need.IsLibraryUse);
+        if (startupCalls.Count == 0 || running.Phase == UsagePhases.Startup)
+        {
+            yield return running with
+            {
+                IsReadAtStartup = isReadAtStartup,
+            };
+        }
+        else if (running.Strength == DependencyStrength.Hard && !isReadAtStartup)
+        {
+            // A singleton that connects on first use lets a new instance start.
+            var blocksStartup = startupCalls.Exists(call => call.Entry.Kind == EntryKind.Startup);
+            yield return blocksStartup ? running with { Phase = running.Phase | UsagePhases.Startup } : running;
+        }
+        else
+        {
+            yield return running;
+            yield return WithCall(client, startupCalls[0].Need, UsagePhases.Startup) with
+            {
+                Id = client.Id + CodeDependency.StartupIdSuffix,
+                IsReadAtStartup = isReadAtStartup,
+            };
+        }
+    }
+
+    /// <summary>Returns a dependency of the whole program if a failed call ends the process; otherwise null.</summary>
+    private static CodeDependency? FindCrash(CodeDependency client, List<EntryCall> calls)
+    {
+        if (calls.Find(call => call.Need is { EndsProcess: true, Level: DependencyStrength.Hard }) is not { Need: var crash })
+        {
+            return null;
+        }
+
+        var isRequiredAnyway = calls.Exists(call =>
+            call is { IsAfterStartup: true, Need: { Level: DependencyStrength.Hard, EndsProcess: false } }
+        );
+        return WithCall(client, crash, UsagePhases.Request) with
+        {
+            Id = client.Id + "@crash",
+            Access = AccessModes.Both,
+            Weakness = isRequiredAnyway ? null : UnhandledException,
+            Evidence = [crash.Chain[^1]],
+        };
+    }
+
+    private static CodeDependency WithCall(CodeDependency client, ProgramEntryDependency call, UsagePhases phase) =>
+        client with
+        {
+            Strength = ToEdgeStrength(call.Level),
+            Phase = phase,
+            Unknowns =
+                call.Level == DependencyStrength.Unknown
+                    ? [new(UnknownFact.StrengthSubject, call.Reason!, call.Chain.FirstOrDefault()?.At)]
+                    : [],
+        };
+
+    private static CodeDependency MarkAsOptional(CodeDependency client) =>
+        client with
+        {
+            Strength = DependencyStrength.Soft,
+            Phase = UsagePhases.Background,
+            Unknowns = [],
+        };
+
+    /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
+    private static bool IsUsedOnlyByExplicitCalls(CodeDependency client) =>
+        client.Technology is TechnologyIds.Http or TechnologyIds.Grpc || DaprEdges.IsDaprCall(client);
+
+    private static UsagePhases GetPhase(EntryCall call) =>
+        call.Need.IsDisabled || call.Entry.Kind.IsBackground() ? UsagePhases.Background : UsagePhases.Request;
+
+    private CodeDependency ResolveRunning(CodeDependency client, List<EntryCall> calls)
+    {
+        var isExplicit = IsUsedOnlyByExplicitCalls(client);
+        if (calls.FindAll(call => call.IsAfterStartup) is [_, ..] work)
+        {
+            var phase = work.Aggregate(default(UsagePhases), (all, call) => all | GetPhase(call));
+            var areCallersKnown = isExplicit && !calls.Exists(call => call.Entry.Kind == EntryKind.Other);
+            return WithCall(client, work.MaxBy(call => call.Need.Level)!.Need, phase) with
+            {
+                Callers = areCallersKnown ? ClientCallers.Known : ClientCallers.Any,
             };
         }
 
-        var unknownStrength = unresolvedCall with { What = UnknownFact.StrengthSubject };
-        return dependency with
+        if (calls.FindAll(call => call.Need.IsLibraryUse) is [_, ..] libraryUses)
         {
-            Strength = DependencyStrength.Unknown,
-            Callers = ClientCallers.Unresolved,
-            Unknowns = [unknownStrength],
-        };
-    }
-
-    /// <summary>
-    /// Weakens a dependency that no route or job reaches, so that it does not count as required by all of them.
-    /// </summary>
-    private CodeDependency WeakenUnreached(CodeDependency dependency)
-    {
-        if (IsOptionalAfterStartup(dependency))
-        {
-            return dependency;
+            return libraryUses.Find(use => use.Need.Level == DependencyStrength.Unknown) is { } possible
+                ? WithCall(client, possible.Need, UsagePhases.Request)
+                : MarkAsOptional(client);
         }
 
-        // The calls of a client without a key are in source, and the routes call its product through other clients.
-        var isUnusedCode =
-            dependency is { Address.Key: null, Strength: DependencyStrength.Hard }
-            && _calledTechnologies.Contains(dependency.Technology);
-        return dependency with
+        if (calls.MaxBy(call => ToEdgeStrength(call.Need.Level)) is { Need: var strongest })
         {
-            Strength = isUnusedCode ? DependencyStrength.Soft : DependencyStrength.Unknown,
-            Unknowns = [new(UnknownFact.StrengthSubject, UnreachedReason, dependency.Evidence.FirstOrDefault()?.At)],
-        };
-    }
+            // A program without routes and jobs does its work in its startup code.
+            if (Array.TrueForAll(_entries, entry => entry.Kind == EntryKind.Startup))
+            {
+                return WithCall(client, strongest, client.Phase);
+            }
 
-    /// <summary>Returns a dependency that only a new instance calls, with the strength of its strongest call.</summary>
-    private static CodeDependency ApplyStartupCalls(CodeDependency dependency, IEnumerable<ProgramEntryDependency> calls)
-    {
-        if (IsOptionalAfterStartup(dependency))
-        {
-            return dependency with { Phase = UsagePhases.Startup };
+            if (isExplicit || client.Callers == ClientCallers.Known)
+            {
+                return WithCall(client, strongest, UsagePhases.Startup);
+            }
         }
 
-        var strongest = calls.MaxBy(call => ToEdgeStrength(call.Level))!;
-        return dependency with
-        {
-            Phase = UsagePhases.Startup,
-            Strength = ToEdgeStrength(strongest.Level),
-            Unknowns = strongest.Level == DependencyStrength.Unknown ? [CreateUnknownStrength(strongest)] : [],
-        };
+        return ResolveUnreached(client, isExplicit);
     }
 
-    private static bool IsOptionalAfterStartup(CodeDependency dependency) =>
-        dependency.Strength == DependencyStrength.Soft || dependency.Phase == UsagePhases.Startup;
-
-    /// <summary>Returns true for dependencies that only explicit calls use: HTTP, gRPC and Dapr.</summary>
-    private static bool IsUsedOnlyByExplicitCalls(CodeDependency dependency) =>
-        dependency.Technology is TechnologyIds.Http or TechnologyIds.Grpc || DaprEdges.IsDaprCall(dependency);
-
-    private static UsagePhases GetPhase(EntryKind kind, ProgramEntryDependency need) =>
-        kind switch
+    /// <summary>Returns a client that no route or job is known to call. A library may call it, as it does a session store.</summary>
+    private CodeDependency ResolveUnreached(CodeDependency client, bool isExplicit)
+    {
+        if (client.Callers == ClientCallers.None)
         {
-            _ when need.IsDisabled => UsagePhases.Background,
-            EntryKind.Consumer or EntryKind.Job or EntryKind.Background => UsagePhases.Background,
-            _ => UsagePhases.Request,
-        };
+            return MarkAsOptional(client);
+        }
+
+        if (isExplicit && client.Callers == ClientCallers.Known)
+        {
+            // No route needs it, unless an unresolved call of that route reaches it.
+            client = client with { Callers = ClientCallers.Unresolved };
+            return _entries.SelectMany(entry => entry.GetUnresolvedWork()).FirstOrDefault() is { } unresolved
+                ? client with
+                {
+                    Unknowns = [unresolved with { What = UnknownFact.StrengthSubject }],
+                }
+                : MarkAsOptional(client);
+        }
+
+        // The routes call its product through other clients, and no setting belongs to this one.
+        var isUnusedCode = !isExplicit && client.Address.Key is null && _calledTechnologies.Contains(client.Technology);
+        return isUnusedCode ? client with { Strength = DependencyStrength.Soft } : client;
+    }
 }

@@ -224,7 +224,7 @@ public enum FindingLevel
 public sealed record Finding
 {
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
-    public const int MaxMessageLength = DiagnosticMessageFormatter.MaxLength;
+    public const int MaxMessageLength = RuleMessage.MaxLength;
 
     /// <summary>The key in <see cref="Properties"/> that marks the failure of a third party whose client does not retry.</summary>
     public const string NoRetriesProperty = "hasNoRetries";
@@ -237,6 +237,16 @@ public sealed record Finding
 
     /// <summary>The id of the rule, such as <c>SPOF7010</c>.</summary>
     public required string RuleId { get; init; }
+
+    /// <summary>What the findings of its rule are about, and their cause and fix in a few words.</summary>
+    public RuleTraits Rule { get; init; } = RuleTraits.Default;
+
+    /// <summary>The IDs of the components, or of the dependencies in code, under which reports list it; empty for a failure.</summary>
+    public ImmutableArray<string> SubjectIds { get; init; } = [];
+
+    /// <summary>The checks of other scanners that report the same problem. Results do not store them.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> EquivalentChecks { get; init; } = [];
 
     /// <summary>The severity.</summary>
     public required FindingLevel Level { get; init; }
@@ -256,6 +266,10 @@ public sealed record Finding
         get => field ?? Message;
         init;
     }
+
+    /// <inheritdoc cref="CodeFinding.Consequence"/>
+    [JsonIgnore]
+    public string? Consequence { get; init; }
 
     /// <summary>The logical id of the component or failure domain that the finding is about.</summary>
     public required string NodeId { get; init; }
@@ -393,7 +407,7 @@ public sealed record Finding
     /// True when the finding is about the failure of a component or a failure domain, alone or as one of a pair.
     /// </summary>
     [JsonIgnore]
-    public bool IsAboutFailure => Class is not null || RuleId is RuleIds.Overload or RuleIds.CascadingOverload;
+    public bool IsAboutFailure => Class is not null || Rule.Subject == RuleSubject.Failure;
 
     /// <summary>
     /// True if a single failure certainly takes down requests or background work (not just the start of new instances), and

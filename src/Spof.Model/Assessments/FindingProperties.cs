@@ -26,6 +26,15 @@ public static class FindingProperties
         /// <summary>The protocol or kind of the dependency, such as "http" or "database".</summary>
         public string? DependencyKind => properties.GetValueOrDefault(FindingKeys.DependencyKind);
 
+        /// <summary>True if the finding is about a database.</summary>
+        public bool IsDatabase => properties.DependencyKind == "database";
+
+        /// <summary>True for a queue whose type the broker selects.</summary>
+        public bool HasDefaultQueueType => properties.ContainsKey(FindingKeys.HasDefaultQueueType);
+
+        /// <summary>True for a cache, a work queue or a circuit of which each instance can have its own.</summary>
+        public bool WorksOnEachInstance => properties.ContainsKey(FindingKeys.WorksOnEachInstance);
+
         /// <summary>The ID of the project that contains the code.</summary>
         public string? ProjectId => properties.GetValueOrDefault(FindingKeys.ProjectId);
 

@@ -244,6 +244,9 @@ public sealed record CodeDependency
     /// <summary>The suffix of the ID of a dependency that represents the use of a client at startup.</summary>
     public const string StartupIdSuffix = "@start";
 
+    /// <summary>The reason why the strength of a client is unknown until a call of it is found.</summary>
+    public const string UnreachedReason = "no route or job is known to call it, but a library may";
+
     /// <summary>The logical id: <c>code:&lt;assembly&gt;/&lt;client or type&gt;</c>.</summary>
     public required string Id { get; init; }
 
@@ -259,13 +262,16 @@ public sealed record CodeDependency
     /// </summary>
     public required string Name { get; init; }
 
+    /// <summary>The opaque IDs by which findings refer to the client. All dependencies of one client share one of them.</summary>
+    public ImmutableArray<string> ClientIds { get; init; } = [];
+
     /// <summary>The address that the client connects to.</summary>
     public required CodeAddress Address { get; init; }
 
     /// <summary>The retries, timeouts and other resilience measures of the client.</summary>
     public Resilience Resilience { get; init; } = new();
 
-    /// <summary>The effect on the caller when the dependency is unavailable.</summary>
+    /// <summary>The effect of an outage if no entry point calls the client. <see cref="ProgramEntry.Needs"/> has that of each call.</summary>
     public DependencyStrength Strength { get; init; } = DependencyStrength.Unknown;
 
     /// <summary>
@@ -302,8 +308,8 @@ public sealed record CodeDependency
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsDirect { get; init; }
 
-    /// <summary>The code that may call the client. Used only to build the graph.</summary>
-    [JsonIgnore]
+    /// <summary>The code that may call the client.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public ClientCallers Callers { get; init; }
 
     /// <summary>The flaw in the code that causes the dependency; usually null. Used only to build the graph.</summary>
@@ -334,6 +340,17 @@ public sealed record CodeDependency
 
     /// <summary>Relevant facts that the code does not show, such as the strength of an unused registration.</summary>
     public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];
+
+    /// <summary>Returns the setting or the host of its address, or else the name of the client.</summary>
+    public string GetAddressName() => Address.Key ?? Address.Endpoints.FirstOrDefault()?.Host ?? Name;
+
+    /// <summary>Returns the dependency with an unknown strength, and the reason as a clause.</summary>
+    public CodeDependency WithUnknownStrength(string reason) =>
+        this with
+        {
+            Strength = DependencyStrength.Unknown,
+            Unknowns = [new(UnknownFact.StrengthSubject, reason, Evidence.FirstOrDefault()?.At)],
+        };
 }
 
 /// <summary>Specifies which code may call a client, besides the calls in the call graph.</summary>
@@ -348,7 +365,7 @@ public enum ClientCallers
     /// <summary>No call of it was found, so only an unresolved call can reach it.</summary>
     Unresolved,
 
-    /// <summary>All its calls are in classes that no code creates or registers.</summary>
+    /// <summary>All its calls are in classes that nothing creates.</summary>
     None,
 }
 
@@ -565,16 +582,21 @@ public sealed record CodeFinding(
     /// </summary>
     public const string ConfiguredSeverityProperty = "levelStated";
 
+    /// <summary>How a scan treats the findings of its rule.</summary>
+    public RuleTraits Rule { get; init; } = RuleTraits.Default;
+
+    /// <summary>One of the <see cref="CodeDependency.ClientIds"/> of its client; null if it names none.</summary>
+    public string? ClientId { get; init; }
+
+    /// <summary>The sentences of the <see cref="Statement"/> that follow the problem; null if there are none.</summary>
+    public string? Consequence { get; init; }
+
     /// <summary>The problem and its consequence, without the action. The message omits a consequence that does not fit.</summary>
     public string Statement { get; init; } = Message;
 
     /// <summary>True if the code works only with a single instance, but the deployment runs several.</summary>
     [JsonIgnore]
     public bool IsReplicated { get; init; }
-
-    /// <summary>True if only Aspire AppHosts and Kubernetes clusters run the code, and none defines an HTTP probe.</summary>
-    [JsonIgnore]
-    public bool HasNoHttpProbe { get; init; }
 
     /// <summary>What makes the finding uncertain or limits its harm in the code, as a clause; null if nothing does.</summary>
     public string? Caveat { get; init; }
@@ -583,7 +605,7 @@ public sealed record CodeFinding(
     [JsonIgnore]
     public string? Mitigation { get; init; }
 
-    /// <summary>True if the deployment may keep the files of the finding on a volume that its instances share.</summary>
+    /// <summary>True if its files may be on a volume that the instances share. They cannot share a database file.</summary>
     [JsonIgnore]
     public bool IsOnSharedVolume { get; init; }
 

@@ -5,7 +5,9 @@ namespace Spof.Model;
 /// matched to the workloads in the deployment manifests.
 /// </summary>
 /// <param name="Finding">The finding, based on the code alone.</param>
-public sealed record DeferredFinding(CodeFinding Finding)
+/// <param name="Problem">The first sentence of its message.</param>
+/// <param name="Action">The last sentence of its message; null if it has only one.</param>
+public sealed record DeferredFinding(CodeFinding Finding, string Problem, string? Action)
 {
     /// <summary>The end of a <see cref="SharedPath"/> that continues with a setting whose value is unknown.</summary>
     public const string UnknownSubfolder = "/*";
@@ -45,6 +47,7 @@ public sealed record ConditionCase(SettingCondition? When, bool IsCertain);
 /// A connection that is analyzed only after the manifests are read, because a deployment may set its connection string.
 /// </summary>
 /// <param name="Address">The source of the connection string.</param>
+/// <param name="Check">What the rule looks for in it.</param>
 /// <param name="Driver">The client library that parses the connection string.</param>
 /// <param name="Name">The name of the connection in messages.</param>
 /// <param name="Options">The failover options that are set in code.</param>
@@ -52,6 +55,7 @@ public sealed record ConditionCase(SettingCondition? When, bool IsCertain);
 /// <param name="MessageFormat">The composite format string of the rule's message.</param>
 public sealed record DeferredConnection(
     CodeAddress Address,
+    string Check,
     string Driver,
     string Name,
     ImmutableArray<string> Options,

@@ -17,6 +17,12 @@ public sealed record ProgramAnalysisResult
     /// <inheritdoc cref="CodeProject.WebServer"/>
     public WebServer? WebServer { get; init; }
 
+    /// <inheritdoc cref="CodeProject.OwnEndpoint"/>
+    public Evidence? OwnEndpoint { get; init; }
+
+    /// <summary>The IDs of the dependencies that a gateway calls for its own endpoints, but not for forwarded requests.</summary>
+    public ImmutableArray<string> DependenciesOfOwnEndpoints { get; init; } = [];
+
     /// <inheritdoc cref="CodeProject.UsesQuorumQueues"/>
     public bool UsesQuorumQueues { get; init; }
 

@@ -6,20 +6,14 @@ public sealed record ProjectFactSummary
     /// <summary>The HTTP and gRPC clients.</summary>
     public ImmutableArray<ClientSummary> Clients { get; init; } = [];
 
-    /// <summary>The connections to databases, caches and brokers.</summary>
-    public ImmutableArray<ClientSummary> Connections { get; init; } = [];
-
-    /// <summary>The names that the code passes to the client factory; null if it computes one, which can be any name.</summary>
-    public ImmutableArray<string>? RequestedClientNames { get; init; }
+    /// <summary>True if the project connects to a database, cache or broker.</summary>
+    public bool HasConnections { get; init; }
 
     /// <inheritdoc cref="CodeProject.AffinityEndpoint"/>
     public Evidence? AffinityEndpoint { get; init; }
 
     /// <inheritdoc cref="CodeProject.ProcessLocalUses"/>
     public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; init; } = [];
-
-    /// <inheritdoc cref="CodeProject.OwnEndpoint"/>
-    public Evidence? OwnEndpoint { get; init; }
 
     /// <inheritdoc cref="LoadQuality.Candidates"/>
     public int CandidateCallCount { get; init; }
@@ -31,22 +25,15 @@ public sealed record ProjectFactSummary
     public int NameMatchedCallCount { get; init; }
 
     /// <summary>The summary of a project that is not analyzed.</summary>
-    public static ProjectFactSummary None { get; } = new() { RequestedClientNames = [] };
+    public static ProjectFactSummary None { get; } = new();
 }
 
-/// <summary>Describes a client or connection, so that its registration and its uses can be matched across projects.</summary>
-/// <param name="Index">Its position among the extracted clients or connections of its project.</param>
+/// <summary>Describes a client, so that its registration and its calls can be matched across projects.</summary>
+/// <param name="Index">Its position among the extracted clients of its project.</param>
 /// <param name="Name">Its name in messages.</param>
-/// <param name="TypeNames">The simple names of the types through which code obtains it.</param>
-/// <param name="IsUseMissing">True if other projects could use it, but no use has been found.</param>
-public sealed record ClientSummary(int Index, string Name, ImmutableArray<string> TypeNames, bool IsUseMissing)
-{
-    /// <summary>True for a client that is registered with the client factory.</summary>
-    public bool IsRegistered { get; init; }
-
-    /// <summary>The file and span of each call of a client, as opaque text.</summary>
-    public ImmutableArray<string> CallLocations { get; init; } = [];
-}
+/// <param name="IsRegistered">True if it is registered with the client factory.</param>
+/// <param name="CallLocations">The file and span of each call, as opaque text.</param>
+public sealed record ClientSummary(int Index, string Name, bool IsRegistered, ImmutableArray<string> CallLocations);
 
 /// <summary>The dependencies of a project's own code.</summary>
 /// <param name="Dependencies">The dependencies, sorted by ID.</param>

@@ -26,7 +26,7 @@ public static class BaselineJson
 
     private static BaselineDocument ToDocument(Baseline baseline) =>
         new(
-            StoredFormat.Baseline.CurrentVersion,
+            StoredFormat.Baseline.CurrentVersion.Major,
             baseline.Findings,
             baseline.EntryPoints,
             baseline.Targets,

@@ -11,7 +11,7 @@ namespace Spof.Model.Json;
 public static class SpofJson
 {
     /// <summary>The schema version. A reader rejects later major versions; minor versions only add members.</summary>
-    public const string SchemaVersion = "1.0";
+    public const string SchemaVersion = "1.1";
 
     /// <summary>The serializer options for single-line output.</summary>
     internal static readonly JsonSerializerOptions CompactOptions = CreateCompactOptions();
@@ -93,6 +93,7 @@ public static class SpofJson
             Converters =
             {
                 new OneLineConverter<Premise>(compact),
+                new OneLineConverter<RuleTraits>(compact),
                 new OneLineConverter<AvailabilityShare>(compact),
                 new OneLineConverter<CallHop>(compact),
                 new OneLineConverter<Count>(compact),

@@ -71,6 +71,9 @@ internal sealed partial class SpofJsonTypes : JsonSerializerContext
         CreateEnumConverter<PremiseKind>(),
         CreateEnumConverter<WeaknessKind>(),
         CreateEnumConverter<RecoveryTrigger>(),
+        CreateEnumConverter<RuleSubject>(),
+        CreateEnumConverter<RequiredUse>(),
+        CreateEnumConverter<ClientCallers>(),
     ];
 
     private static JsonStringEnumConverter<T> CreateEnumConverter<T>()

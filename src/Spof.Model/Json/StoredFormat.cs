@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -11,29 +10,32 @@ namespace Spof.Model.Json;
 /// A JSON format that users store. It migrates the text of earlier versions, so that the model knows only the current one.
 /// </summary>
 /// <param name="VersionName">The name of the version in messages.</param>
-/// <param name="CurrentVersion">The major version that this release writes.</param>
-/// <param name="Migrations">The edits that turn a document into the next version, by the version that they read.</param>
-internal sealed record StoredFormat(string VersionName, int CurrentVersion, Dictionary<int, Action<JsonObject>> Migrations)
+/// <param name="CurrentVersion">The version that this release writes. Later minor versions only add members.</param>
+/// <param name="Migrations">The edits of a document in order, each with the last version that needs it.</param>
+internal sealed record StoredFormat(
+    string VersionName,
+    Version CurrentVersion,
+    (Version Last, Action<JsonObject> Apply)[] Migrations
+)
 {
+    private static readonly Version First = new(1, 0);
+
     /// <summary>The version of the results and fragments that declare version 1, but have no premises.</summary>
-    private const int VersionWithoutPremises = 0;
+    private static readonly Version WithoutPremises = new(0, 0);
 
-    public static StoredFormat Baseline { get; } = new("baseline version", 2, new() { [1] = AddComponentsMigration.Apply });
+    private static readonly (Version, Action<JsonObject>)[] SystemMigrations =
+    [
+        (WithoutPremises, AddPremisesMigration.Apply),
+        (First, AddRuleTraitsMigration.Apply),
+    ];
 
-    public static StoredFormat Result { get; } =
-        new(
-            "schema version",
-            Version.Parse(SpofJson.SchemaVersion).Major,
-            new() { [VersionWithoutPremises] = AddPremisesMigration.Apply }
-        );
+    public static StoredFormat Baseline { get; } = new("baseline version", new(2, 0), [(First, AddComponentsMigration.Apply)]);
+
+    public static StoredFormat Result { get; } = new("schema version", Version.Parse(SpofJson.SchemaVersion), SystemMigrations);
 
     /// <summary>The body of a fragment. Its version is in the header.</summary>
     public static StoredFormat Fragment { get; } =
-        new(
-            "format version",
-            FragmentHeader.CurrentFormatVersion,
-            new() { [VersionWithoutPremises] = AddPremisesMigration.Apply }
-        );
+        new("format version", new(FragmentHeader.CurrentFormatVersion, 0), SystemMigrations);
 
     /// <summary>Returns the text of a member of the root object; null if there is no such member.</summary>
     /// <exception cref="JsonException">The text before the member is not valid JSON.</exception>
@@ -51,11 +53,13 @@ internal sealed record StoredFormat(string VersionName, int CurrentVersion, Dict
         return null;
     }
 
-    /// <summary>Returns the major number of a version such as "2" or "1.3".</summary>
+    /// <summary>Parses a version such as "2" or "1.3".</summary>
     /// <exception cref="JsonException">This release cannot read the version.</exception>
-    public int ParseVersion(string version) =>
-        int.TryParse(version.Split('.')[0], CultureInfo.InvariantCulture, out var major) && major >= 1 && major <= CurrentVersion
-            ? major
+    public Version ParseVersion(string version) =>
+        Version.TryParse(version.Contains('.') ? version : $"{version}.0", out var parsed)
+        && parsed >= First
+        && parsed.Major <= CurrentVersion.Major
+            ? parsed
             : throw new JsonException($"It has {VersionName} {version}, which this release cannot read. Update spof.");
 
     /// <summary>Returns a document in the current version. One that already has it is returned without a copy.</summary>
@@ -65,12 +69,12 @@ internal sealed record StoredFormat(string VersionName, int CurrentVersion, Dict
     public ReadOnlySpan<byte> Migrate(ReadOnlySpan<byte> json, string declaredVersion)
     {
         var version = ParseVersion(declaredVersion);
-        if (version == 1 && Migrations.ContainsKey(VersionWithoutPremises) && AddPremisesMigration.IsNeeded(json))
+        if (version == First && Migrations == SystemMigrations && AddPremisesMigration.IsNeeded(json))
         {
-            version = VersionWithoutPremises;
+            version = WithoutPremises;
         }
 
-        if (version == CurrentVersion)
+        if (version >= CurrentVersion)
         {
             return json;
         }
@@ -78,9 +82,9 @@ internal sealed record StoredFormat(string VersionName, int CurrentVersion, Dict
         try
         {
             var document = JsonNode.Parse(json, documentOptions: new() { AllowDuplicateProperties = false })!.AsObject();
-            for (; version < CurrentVersion; version++)
+            foreach (var migration in Migrations.Where(migration => version <= migration.Last))
             {
-                Migrations[version](document);
+                migration.Apply(document);
             }
 
             var migrated = new ArrayBufferWriter<byte>(json.Length);

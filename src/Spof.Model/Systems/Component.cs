@@ -277,6 +277,10 @@ public sealed record ScaleOutBlocker(string Name, ScaleOutBlockerKind Kind = Sca
     [JsonIgnore]
     public string? UnknownReason { get; init; }
 
+    /// <summary>True for connections or callbacks, which need a backplane instead of a store. Results do not store it.</summary>
+    [JsonIgnore]
+    public bool HoldsConnections { get; init; }
+
     /// <summary>Identifies it within a program. Work needs a lock in each place, whereas data is moved once.</summary>
     [JsonIgnore]
     public string Key => Kind is ScaleOutBlockerKind.Timer or ScaleOutBlockerKind.Migration ? $"{Name} {At}" : Name;

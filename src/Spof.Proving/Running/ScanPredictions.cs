@@ -29,7 +29,9 @@ internal sealed class ScanPredictions
         _services = new(_target);
         _databasesWithoutRetries =
         [
-            .. plan.System.CodeFindings.Where(f => f is { RuleId: RuleIds.DatabaseWithoutRetry, Caveat: null }),
+            .. plan.System.CodeFindings.Where(f =>
+                f is { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true, Caveat: null }
+            ),
         ];
         var system = plan.System with { Targets = [_target] };
         FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];

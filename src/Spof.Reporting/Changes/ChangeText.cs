@@ -185,7 +185,7 @@ internal static class ChangeText
         }
 
         var changeFinding = assessment.UnacceptedFindings.FirstOrDefault(f =>
-            RuleIds.IsChangeRule(f.RuleId) && f.Level >= FindingLevel.Warning
+            f.Rule.Subject == RuleSubject.Change && f.Level >= FindingLevel.Warning
         );
         if (changeFinding is not null)
         {

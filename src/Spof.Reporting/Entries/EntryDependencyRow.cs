@@ -106,8 +106,5 @@ public sealed record EntryDependencyRow(
     private static string FormatDependencyName(CodeDependency dependency) =>
         FormatTechnology(dependency)
         + ":"
-        + (dependency.MajorityOf is { } servers ? $"majority of {servers.Length}" : FormatAddress(dependency));
-
-    private static string FormatAddress(CodeDependency dependency) =>
-        dependency.Address.Key ?? dependency.Address.Endpoints.FirstOrDefault()?.Host ?? dependency.Name;
+        + (dependency.MajorityOf is { } servers ? $"majority of {servers.Length}" : dependency.GetAddressName());
 }

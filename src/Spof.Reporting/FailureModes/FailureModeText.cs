@@ -43,7 +43,7 @@ internal sealed class FailureModeText(Assessment assessment)
         var server = DescribeServer(row, failure);
         var causes = risks
             .Where(f => !f.IsAboutFailure)
-            .GroupBy(f => WeaknessText.Describe(f).Cause)
+            .GroupBy(f => f.Rule.Cause!)
             .Take(MaxCauses - 1)
             .Select(cause => HasOwnCondition(cause, row) ? $"maybe {cause.Key}" : DescribeCause(cause, row))
             .ToList();
@@ -52,7 +52,7 @@ internal sealed class FailureModeText(Assessment assessment)
         {
             _ when causes.Count == 0 => server,
             { Loss.Kind: LossKind.Failover or LossKind.State } => clients,
-            _ when risks.Exists(f => f.RuleId == RuleIds.SingleCloudZone && !f.IsAboutFailure) => clients,
+            _ when risks.Exists(f => f.Rule.Subject == RuleSubject.Zones) => clients,
             _ => server switch
             {
                 UnknownReplicas => $"{clients}; replicas?",
@@ -72,7 +72,7 @@ internal sealed class FailureModeText(Assessment assessment)
 
     /// <summary>Names the client that does not retry if most routes may use another one.</summary>
     private static string DescribeCause(IGrouping<string, Finding> cause, FailureModeRow row) =>
-        cause.First() is { RuleId: RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient } client
+        cause.First() is { Rule.Use: RequiredUse.FailingCall } client
         && row.Loss is { Certain: not null, Kind: not LossKind.Failover }
         && !row.IsMostlyLostThrough(cause)
             ? $"{cause.Key} in {client.NodeName}"
@@ -105,9 +105,8 @@ internal sealed class FailureModeText(Assessment assessment)
     private static string DescribeRedundancy(Component? component, Finding? finding) =>
         (component, finding) switch
         {
-            (_, { RuleId: RuleIds.Overload or RuleIds.CascadingOverload }) => "no spare capacity",
+            (_, { Rule.Cause: { } cause }) => cause,
             ({ Cloud.IsGlobal: true }, { Class: FailureClass.Region }) => "only ingress",
-            (_, { RuleId: RuleIds.ManualFailover }) => "manual failover",
             ({ Cloud: not null }, { Class: FailureClass.Zone, Verdict: OutageCertainty.Possible }) => component.IsInOneZone()
                 ? "one zone"
                 : UnknownZones,
@@ -130,16 +129,16 @@ internal sealed class FailureModeText(Assessment assessment)
     /// <summary>Returns the action of a finding, or the kind of its advice if the action is too long.</summary>
     private string DescribeFix(Finding finding, FailureModeRow row)
     {
+        var action = Phrases.Uncapitalize(finding.Remedy.GetShortAction().TrimEnd('.'));
         if (!finding.IsAboutFailure)
         {
-            return WeaknessText.Describe(finding).Fix;
+            return finding.Rule.Action ?? action;
         }
 
         var advice = assessment
             .Targets.Where(t => t.TargetId == row.TargetId)
             .SelectMany(t => t.Advice)
             .FirstOrDefault(a => a.Id == finding.Advice);
-        var action = Phrases.Uncapitalize(finding.Remedy.GetShortAction().TrimEnd('.'));
         return advice?.Kind switch
         {
             _ when finding.Class == FailureClass.ThirdParty && row.Loss.Kind == LossKind.SignIn => "add a second provider",

@@ -125,7 +125,7 @@ internal static class DisplayText
     public static string FormatAcceptCommand(Finding finding, SystemModel system)
     {
         var source = system.Repositories.IsEmpty ? "" : " --from RESULT";
-        source = RuleIds.IsChangeRule(finding.RuleId) ? " --from spof.json" : source;
+        source = finding.Rule.Subject == RuleSubject.Change ? " --from spof.json" : source;
         return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
     }
 

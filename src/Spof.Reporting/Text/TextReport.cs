@@ -118,10 +118,9 @@ public sealed class TextReport(
     /// overloads the remaining ones. Findings about a host, zone or region do not count.
     /// </summary>
     private static bool IsSinglePoint(Finding finding) =>
-        finding.RuleId is RuleIds.SinglePointOfFailure or RuleIds.ManualFailover
+        finding.Class <= FailureClass.ThirdParty
         || (
-            finding is { RuleId: RuleIds.Overload or RuleIds.CascadingOverload, Stops.IsEmpty: false }
-            && !new NodeId(finding.NodeId).IsFailureDomain
+            finding is { IsAboutFailure: true, Class: null, Stops.IsEmpty: false } && !new NodeId(finding.NodeId).IsFailureDomain
         );
 
     private void WriteAccepted(Finding[] analyzed)

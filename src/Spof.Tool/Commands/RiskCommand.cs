@@ -102,7 +102,7 @@ internal static class RiskCommand
             {
                 Ticket = parsed.GetValue(ticket),
             };
-            if (isInline && RuleIds.IsChangeRule(finding.RuleId))
+            if (isInline && finding.Rule.Subject == RuleSubject.Change)
             {
                 throw new UserError("A finding about a change is accepted in .spof/risks.yml. Omit --where.");
             }
@@ -177,7 +177,7 @@ internal static class RiskCommand
 
                 // Findings about a change exist only in the stored comparison, so a new scan would not report them.
                 var updatedRequest = source.CreateScanRequest(parsed);
-                return RuleIds.IsChangeRule(finding.RuleId)
+                return finding.Rule.Subject == RuleSubject.Change
                     ? SystemAnalyzer.ApplySettings(
                         assessment,
                         updatedRequest.Settings,

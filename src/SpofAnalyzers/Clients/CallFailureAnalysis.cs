@@ -56,7 +56,6 @@ internal sealed class CallFailureAnalysis(FactContext context, CancellationToken
             HasTimeout = site.HasTimeout || contexts.All(c => c.HasTimeout),
             IsFallback = isFallback,
             PrimaryCallLocations = isFallback ? [.. primaryCalls.SelectMany(calls => calls!).Distinct()] : [],
-            Phase = CodePhase.GetPhaseInHostedService(call, context, cancellationToken) ?? UsePhase.Request,
         };
     }
 

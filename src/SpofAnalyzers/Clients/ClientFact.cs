@@ -21,6 +21,15 @@ internal sealed record ClientFact
     /// <summary>The client name, typed client, Refit interface, or the type that constructs an ad hoc client.</summary>
     public required string Name { get; init; }
 
+    /// <summary>
+    /// The one of its <see cref="ClientIds"/> that findings use. A program can see the calls of an ad hoc client in its library
+    /// without the creation, so the first call identifies such a client.
+    /// </summary>
+    public string Id =>
+        Kind == ClientKind.AdHoc
+            ? ClientIds.FromLocation(Calls.FirstOrDefault()?.Location ?? ExternalRegistration ?? Location)
+            : Name;
+
     public required ClientKind Kind { get; init; }
 
     public required AddressFact Address { get; init; }
@@ -143,12 +152,6 @@ internal sealed record ClientCallSite(
     /// <summary>Whether a failure of the call is known to propagate to the caller, and the containing class is in use.</summary>
     public bool IsFailurePropagated =>
         Outcome is CallOutcome.Propagates or CallOutcome.Rethrows && UnusedContainingTypeName is null;
-
-    /// <summary>
-    /// When the call runs: at startup in a hosted service's start methods, in the background in its other methods, and
-    /// otherwise during a request.
-    /// </summary>
-    public UsePhase Phase { get; init; } = UsePhase.Request;
 
     /// <summary>Returns the call's own address, else the client's base address. Addresses of other calls are not used.</summary>
     public AddressFact GetEffectiveAddress(ClientFact client) =>

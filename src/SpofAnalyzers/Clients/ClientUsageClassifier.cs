@@ -2,13 +2,23 @@ using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.Clients;
 
+/// <summary>Specifies whether code obtains a registered client: by injection, by name or from the container.</summary>
+internal enum ClientUse
+{
+    Used,
+
+    /// <summary>This compilation does not use the client, but another one may.</summary>
+    UnusedInThisCompilation,
+
+    /// <summary>This compilation does not use the client, and no other compilation can reference it.</summary>
+    Unused,
+}
+
 /// <summary>The client names that code passes to <c>IHttpClientFactory.CreateClient</c>.</summary>
 /// <param name="Names">The constant names, and the source text of the computed ones.</param>
 /// <param name="HasComputedName">True if a name is computed, so that any client may be requested.</param>
 internal sealed record RequestedClientNames(IReadOnlyCollection<string> Names, bool HasComputedName)
 {
-    public static RequestedClientNames None { get; } = new([], false);
-
     public bool MayInclude(string name) => HasComputedName || Names.Contains(name);
 }
 

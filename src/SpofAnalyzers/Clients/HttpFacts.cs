@@ -9,8 +9,8 @@ internal static class HttpFacts
     /// <param name="context">The analysis context.</param>
     /// <param name="trees">The files to search. The caller excludes generated files.</param>
     /// <param name="cancellationToken">Cancels the search.</param>
-    /// <returns>The clients and the requested client names. The clients are also cached for rules that run later.</returns>
-    public static (FactExtractionResult<ClientFact> Clients, RequestedClientNames NamesAsked) Extract(
+    /// <returns>The clients, which are also cached for rules that run later.</returns>
+    public static FactExtractionResult<ClientFact> Extract(
         FactContext context,
         IReadOnlyList<SyntaxTree> trees,
         CancellationToken cancellationToken
@@ -24,7 +24,7 @@ internal static class HttpFacts
             cache.Clients = CreateClientSet(clients, context, trees);
         }
 
-        return (clients, collector.RequestedNames);
+        return clients;
     }
 
     /// <summary>Returns true for a registration, a construction or a request. It reads no other code.</summary>

@@ -1,5 +1,3 @@
-using SpofAnalyzers.Resilience;
-
 namespace SpofAnalyzers.Connections;
 
 /// <summary>
@@ -18,9 +16,8 @@ internal static class ConnectionExtractor
         var candidateCount = 0;
         var boundCount = 0;
         var matchedByNameCount = 0;
-        var usageAnalysis = new ConnectionUsageAnalysis(context, trees, cancellationToken);
         var unboundMatcher = UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is { } nameMatcher
-            ? new UnboundConnectionMatcher(nameMatcher, usageAnalysis, context, cancellationToken)
+            ? new UnboundConnectionMatcher(nameMatcher, context, cancellationToken)
             : null;
         foreach (var node in trees.SelectMany(t => FindCandidates(t, context.Options.Models, cancellationToken)))
         {
@@ -36,16 +33,12 @@ internal static class ConnectionExtractor
             }
             else if (connection is not null && !isReportedByCallingProject)
             {
-                fact = CreateFact(connection, path: null, usageAnalysis, context, cancellationToken);
+                fact = CreateFact(connection, path: null, readsLimits: true, context, cancellationToken);
             }
 
             if (fact is not null)
             {
-                facts.AddRange(
-                    connection is null
-                        ? [fact]
-                        : SplitByCallerAddress(connection, fact, usageAnalysis, context, cancellationToken)
-                );
+                facts.AddRange(connection is null ? [fact] : SplitByCallerAddress(connection, fact, context, cancellationToken));
             }
 
             // A target-typed "new(…)" was not selected by name, so it counts as a candidate only if it is a connection.
@@ -66,13 +59,12 @@ internal static class ConnectionExtractor
             }
         }
 
-        facts.AddRange(ExtractFromReferencedProjects(setupPaths, usageAnalysis, context, cancellationToken));
+        facts.AddRange(ExtractFromReferencedProjects(setupPaths, context, cancellationToken));
         return new FactExtractionResult<ConnectionFact>(facts, candidateCount, boundCount, matchedByNameCount);
     }
 
     private static IEnumerable<ConnectionFact> ExtractFromReferencedProjects(
         SetupPaths setupPaths,
-        ConnectionUsageAnalysis usageAnalysis,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -91,7 +83,7 @@ internal static class ConnectionExtractor
             var connection = FindConnection(operation, callerContext, cancellationToken);
             if (connection is not null && !setupPaths.BelongsToCallingProjects(path.Call.Syntax))
             {
-                yield return CreateFact(connection, path, usageAnalysis, callerContext, cancellationToken);
+                yield return CreateFact(connection, path, readsLimits: true, callerContext, cancellationToken);
             }
         }
     }
@@ -103,7 +95,6 @@ internal static class ConnectionExtractor
     private static IReadOnlyList<ConnectionFact> SplitByCallerAddress(
         ConnectionCreation creation,
         ConnectionFact fact,
-        ConnectionUsageAnalysis usageAnalysis,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -121,7 +112,7 @@ internal static class ConnectionExtractor
             var connection = FindConnection(creation.Operation, callerContext, cancellationToken);
             if (connection is { Address.Source: not AddressSource.Unknown })
             {
-                resolvedFacts.Add(CreateFact(connection, path: null, usageAnalysis, callerContext, cancellationToken));
+                resolvedFacts.Add(CreateFact(connection, path: null, readsLimits: true, callerContext, cancellationToken));
             }
         }
 
@@ -200,12 +191,11 @@ internal static class ConnectionExtractor
             == true;
 
     /// <summary>
-    /// Returns the connection that a call or object creation creates, or null. Other code is not analyzed, so the fact assumes
-    /// the request phase and leaves usage, failure handling and limits unknown.
+    /// Returns the connection that a call or object creation creates, or null. Its limits are not read.
     /// </summary>
     public static ConnectionFact? TryCreateFact(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
         FindConnection(operation, context, cancellationToken) is { } connection
-            ? CreateFact(connection, path: null, usageAnalysis: null, context, cancellationToken)
+            ? CreateFact(connection, path: null, readsLimits: false, context, cancellationToken)
             : null;
 
     /// <summary>Returns true if a call or object creation uses an API that creates connections. It reads no other code.</summary>
@@ -331,13 +321,13 @@ internal static class ConnectionExtractor
     /// <summary>Creates the fact for a connection by analyzing the code around the operation that creates it.</summary>
     /// <param name="creation">The operation that creates the connection, with its address.</param>
     /// <param name="path">The call path that leads to the connection from another project, or null.</param>
-    /// <param name="usageAnalysis">The usage analysis, or null to skip the analysis of phase, failure handling and limits.</param>
+    /// <param name="readsLimits">True to also read the timeouts and retries, which only a scan needs.</param>
     /// <param name="context">The compilation context.</param>
     /// <param name="cancellationToken">The cancellation token.</param>
     private static ConnectionFact CreateFact(
         ConnectionCreation creation,
         SetupPath? path,
-        ConnectionUsageAnalysis? usageAnalysis,
+        bool readsLimits,
         FactContext context,
         CancellationToken cancellationToken
     )
@@ -352,42 +342,30 @@ internal static class ConnectionExtractor
             .. addressOptions,
             .. FailoverOptionReader.ReadFromOperation(operation, context, cancellationToken),
         ];
-        var phase = usageAnalysis is not null
-            ? ConnectionPhase.GetUsePhase(operation, contextType, options, context, cancellationToken)
-            : UsePhase.Request;
-        phase |= api.Library.IsRequiredAtStartup ? UsePhase.Startup : 0;
         var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, api.Server, address);
-        var failsStartup = phase.HasFlag(UsePhase.Startup) && !MayHandleOpeningFailure(operation, context, cancellationToken);
-        var failsCaller = usageAnalysis is not null
-            ? ConnectionOutageAnalysis.IsCallerFailedByOutage(operation, api, contextType, context, cancellationToken)
-            : null;
-        var limits = usageAnalysis is not null
+        var limits = readsLimits
             ? ConnectionLimits.Read(operation, api, options, context, cancellationToken)
             : ConnectionLimits.None;
-        var fact = new ConnectionFact
+        return new ConnectionFact
         {
             Server = api.Server,
             Library = api.Library,
             Models = context.Options.Models,
             Name = name,
+            IsContext = contextType is not null,
             Address = address,
             Location = (path?.Call ?? operation).GetNameLocation(),
             ExternalRegistrationLocation = path is null ? null : operation.GetNameLocation(),
-            Phase = phase,
-            IsStartupFailedByOutage = failsStartup,
-            IsCallerFailedByOutage = failsCaller,
+            IsShortLived =
+                operation is IObjectCreationOperation { Type: { } type }
+                && context.IsOrInherits(type, ConnectionOpenings.ConnectionType),
             Options = options,
             ConfigurationSections = setup.GetConfigurationSections(address),
             Limits = limits,
             IsDevelopmentOnly = path?.IsDevelopmentOnly == true || DevelopmentOnlyCode.IsDevelopmentOnly(operation),
             IsUsedOnlyWhenUnconfigured = DefaultAddressGuards.RunsOnlyIfUnset(operation),
         };
-        return usageAnalysis?.AddUsage(fact, operation, contextType) ?? fact;
     }
-
-    private static bool MayHandleOpeningFailure(IOperation creation, FactContext context, CancellationToken cancellationToken) =>
-        ConnectionPhase.FindOpeningOperation(creation) is { } opening
-        && CallProtection.MayBeHandled(opening, context, cancellationToken);
 }
 
 /// <summary>Represents an operation that creates a connection, before the surrounding code is analyzed.</summary>

@@ -14,6 +14,12 @@ internal sealed record ConnectionFact
     /// <summary>The display name, taken from the <c>DbContext</c>, data source, multiplexer or containing type.</summary>
     public required string Name { get; init; }
 
+    /// <summary>True if <see cref="Name"/> is that of a <c>DbContext</c>.</summary>
+    public bool IsContext { get; init; }
+
+    /// <summary>The one of its <see cref="ClientIds"/> that findings use.</summary>
+    public string Id => IsContext ? Name : ClientIds.FromLocation(ExternalRegistrationLocation ?? Location);
+
     public required AddressFact Address { get; init; }
 
     /// <summary>The location of the call that creates the connection, or that calls into the project that does.</summary>
@@ -22,34 +28,8 @@ internal sealed record ConnectionFact
     /// <summary>The location of the creating call if it is in another project; otherwise, null.</summary>
     public Location? ExternalRegistrationLocation { get; init; }
 
-    /// <summary>
-    /// The phases that need the connection. Includes startup if the connection is opened while the host is built: in top-level
-    /// statements, <c>ConfigureServices</c> or a static initializer.
-    /// </summary>
-    public UsePhase Phase { get; init; } = UsePhase.Request;
-
-    /// <summary>
-    /// True if an outage fails the calling code, false if every use has a handler with a fallback, and null if unknown.
-    /// </summary>
-    public bool? IsCallerFailedByOutage { get; init; }
-
-    /// <summary>True if the connection is opened during startup and no handler catches its failure.</summary>
-    public bool IsStartupFailedByOutage { get; init; }
-
-    /// <summary>Indicates whether any code uses the client that is created or registered here.</summary>
-    public ClientUse Use { get; init; }
-
-    /// <summary>
-    /// The simple names of the types through which another project could obtain a client that this project does not use. Empty
-    /// if this project uses the client, or if no other code can obtain it.
-    /// </summary>
-    public IReadOnlyCollection<string> TypeNames { get; init; } = [];
-
-    /// <summary>True if a gateway needs the connection only for its own endpoints, not for forwarded requests.</summary>
-    public bool IsUsedOnlyByGatewayEndpoints { get; init; }
-
-    /// <summary>The name of the containing class if nothing constructs, registers or references it; otherwise, null.</summary>
-    public string? UnusedType { get; init; }
+    /// <summary>True for an ADO.NET connection. The code that creates it uses it, and no library gets it later.</summary>
+    public bool IsShortLived { get; init; }
 
     /// <summary>Failover features set in code next to the address (host lists, retry on failure, abortConnect).</summary>
     public IReadOnlyCollection<string> Options { get; init; } = [];
@@ -69,16 +49,4 @@ internal sealed record ConnectionFact
     /// Rules do not analyze such connections.
     /// </summary>
     public bool IsMatchedByName { get; init; }
-}
-
-/// <summary>Specifies whether code obtains a registered client: by injection, by name or from the container.</summary>
-internal enum ClientUse
-{
-    Used,
-
-    /// <summary>This compilation does not use the client, but another one may.</summary>
-    UnusedInThisCompilation,
-
-    /// <summary>This compilation does not use the client, and no other compilation can reference it.</summary>
-    Unused,
 }

@@ -12,7 +12,8 @@ internal sealed record ConnectionOpening(InvocationExpressionSyntax Call, Expres
 /// <summary>Finds the code that opens database connections, and the code that retries this until the server is available.</summary>
 internal static class ConnectionOpenings
 {
-    private const string ConnectionType = "System.Data.IDbConnection";
+    /// <summary>The interface of all ADO.NET connections.</summary>
+    public const string ConnectionType = "System.Data.IDbConnection";
 
     private static readonly string[] OpenNames = ["Open", "OpenAsync"];
     private static readonly string[] DataSourceNames = ["OpenConnection", "OpenConnectionAsync", "CreateCommand", "CreateBatch"];

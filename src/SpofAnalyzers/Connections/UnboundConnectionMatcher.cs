@@ -6,7 +6,6 @@ namespace SpofAnalyzers.Connections;
 /// </summary>
 internal sealed class UnboundConnectionMatcher(
     UnboundNameMatcher matcher,
-    ConnectionUsageAnalysis usageAnalysis,
     FactContext context,
     CancellationToken cancellationToken
 )
@@ -29,24 +28,21 @@ internal sealed class UnboundConnectionMatcher(
 
         // The arguments of an unbound EnableRetryOnFailure call are not read.
         var limits = ConnectionLimits.GetDefaults(api.Server, setup.Options.Except(explicitOptions));
-        var fact = new ConnectionFact
+        return new ConnectionFact
         {
             Server = api.Server,
             Library = api.Library,
             Models = context.Options.Models,
             Name = contextType ?? ConnectionNames.GetDisplayName(operation, api.Server, address),
+            IsContext = contextType is not null,
             Address = address,
             Location = operation.GetNameLocation(),
-            Phase = api.Library.IsRequiredAtStartup ? UsePhase.Request | UsePhase.Startup : UsePhase.Request,
-            IsStartupFailedByOutage = api.Library.IsRequiredAtStartup,
             Limits = limits with { LibraryDefaults = SdkDefaults.Find(api.Library, context, cancellationToken) },
             Options = [.. setup.Options, .. explicitOptions],
             ConfigurationSections = setup.GetConfigurationSections(address),
-            IsCallerFailedByOutage = IsCallerFailedByOutage(api),
             IsDevelopmentOnly = DevelopmentOnlyCode.IsDevelopmentOnly(operation),
             IsMatchedByName = true,
         };
-        return contextType is null ? usageAnalysis.AddUsage(fact, node) : fact;
     }
 
     /// <summary>
@@ -79,18 +75,6 @@ internal sealed class UnboundConnectionMatcher(
             .ConnectingMethods.SelectMany(models.GetMethodModels)
             .Where(api => api.ReceiverTypeNames.Contains(name))
             .Any(api => matcher.IsLibraryReferenced(api.Library.Packages, api.Library.Namespaces, node));
-    }
-
-    private bool? IsCallerFailedByOutage(ClientApi api)
-    {
-        if (api.Library.DegradesOnOutage)
-        {
-            return false;
-        }
-
-        return api.Library.RemoteCalls is { } calls && api.HasPlainAddress
-            ? ConnectionOutageAnalysis.HasUnhandledServerCall(calls, context, cancellationToken)
-            : null;
     }
 
     private (ClientApi Api, AddressFact Address)? MatchConnection(SyntaxNode node)

@@ -9,9 +9,6 @@ internal sealed record CompilationFacts
 {
     public IReadOnlyList<ClientFact> Clients { get; init; } = [];
 
-    /// <summary>The client names that the code requests from the client factory, wherever they are registered.</summary>
-    public RequestedClientNames RequestedClientNames { get; init; } = RequestedClientNames.None;
-
     public IReadOnlyList<ConnectionFact> Connections { get; init; } = [];
 
     /// <summary>The in-memory state. It is extracted only for the rules.</summary>
@@ -19,9 +16,6 @@ internal sealed record CompilationFacts
 
     /// <summary>The addresses that are passed to APIs that connect to them.</summary>
     public IReadOnlyList<EndpointSink> Sinks { get; init; } = [];
-
-    /// <summary>The first endpoint that a gateway handles itself. Null if there is none or the program is no gateway.</summary>
-    public Location? FirstGatewayEndpoint { get; init; }
 
     /// <summary>The first SignalR or Blazor Server endpoint that needs session affinity. Null if there is none.</summary>
     public Location? FirstAffinityEndpoint { get; init; }

@@ -64,7 +64,7 @@ internal static class CodePhase
     }
 
     /// <summary>Returns the phase of code in a hosted service, or null for code in other types.</summary>
-    public static UsePhase? GetPhaseInHostedService(
+    private static UsePhase? GetPhaseInHostedService(
         IOperation operation,
         FactContext context,
         CancellationToken cancellationToken

@@ -297,7 +297,8 @@ public sealed class QualityGateTests
             Message = "Losing 'db' stops 'web'.",
             NodeId = "db",
             NodeName = "db",
-            Basis = PremiseBasis.Read,
+            Rule = new(rule is ChangeCausesOutage or ChangeRemovesRedundancy or ChangeAddsUnknown ? RuleSubject.Change : default),
+            Basis = rule == ChangeAddsUnknown ? PremiseBasis.Unknown : PremiseBasis.Read,
             Verdict = OutageCertainty.Certain,
             Fingerprint = "0123456789abcdef",
         };

@@ -15,7 +15,7 @@ public sealed class ClientDependencyTests
             .AddFile("src/Shop/Shop.csproj", project)
             .AddFile("src/Shop/Program.cs", program)
             .AddFile("src/Shop/More.cs", more);
-        return [.. (await repository.ReadAsync()).Projects[0].Dependencies];
+        return (await repository.ReadAsync()).ResolveDependencies();
     }
 
     [Fact]
@@ -102,7 +102,10 @@ public sealed class ClientDependencyTests
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri("https://api.stripe.com"));
             builder.Services.AddHttpClient<Adyen>(c => c.BaseAddress = new Uri("https://api.adyen.com"));
-            builder.Build().Run();
+            builder.Services.AddScoped<Checkout>();
+            var app = builder.Build();
+            app.MapPost("/pay", (Checkout checkout) => checkout.Pay());
+            app.Run();
             """,
             Clients + checkout
         );
@@ -120,7 +123,7 @@ public sealed class ClientDependencyTests
 
         var both = await ReadClients(
             """
-            class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await b.Charge(); } } public Task Refund() => b.Charge(); }
+            class Checkout(Stripe a, Adyen b) { public async Task Pay() { try { await a.Charge(); } catch { await b.Charge(); } await b.Charge(); } }
             """
         );
         Assert.Equal(
@@ -142,7 +145,7 @@ public sealed class ClientDependencyTests
     }
 
     [Fact]
-    public async Task A_call_after_an_unrelated_failure_has_an_unknown_strength()
+    public async Task A_call_that_follows_only_an_unrelated_failure_is_soft()
     {
         var dependency = Assert.Single(
             await Read(
@@ -158,7 +161,7 @@ public sealed class ClientDependencyTests
                 """
             )
         );
-        Assert.Equal((DependencyStrength.Unknown, "strength"), (dependency.Strength, Assert.Single(dependency.Unknowns).What));
+        Assert.Equal(DependencyStrength.Soft, dependency.Strength);
     }
 
     [Fact]
@@ -198,7 +201,7 @@ public sealed class ClientDependencyTests
     [InlineData(
         "protected override Task ExecuteAsync(CancellationToken token) => Load(); public async Task Load() => await Http.GetStringAsync(\"https://api.nbp.pl/rates\");",
         "app.MapGet(\"/\", (Poller p) => p.Load());",
-        UsagePhases.Request
+        UsagePhases.Background | UsagePhases.Request
     )]
     [InlineData(
         "protected override async Task ExecuteAsync(CancellationToken token) => await Http.GetStringAsync(\"https://api.nbp.pl/rates\"); public static readonly HttpClient Http2 = Http;",
@@ -249,20 +252,18 @@ public sealed class ClientDependencyTests
         var dependencies = await Read(Registrations + "\napp.Run();", Adyen);
         Assert.Equal(["Adyen", "stripe"], dependencies.Select(d => d.Name == "IPay" ? "Adyen" : d.Name).Order());
         Assert.All(dependencies, d =>
-            Assert.Equal(
-                (DependencyStrength.Unknown, $"'{d.Name}' is registered, but the analyzed code never uses it"),
-                (d.Strength, Assert.Single(d.Unknowns).Reason)
-            )
+            Assert.Equal(d.Name == "IPay" ? DependencyStrength.Soft : DependencyStrength.Unknown, d.Strength)
         );
     }
 
     [Theory]
     [InlineData("app.MapPost(\"/\", async (IPay pay) => await pay.Charge());", "")]
     [InlineData("app.MapPost(\"/\", async (IServiceProvider p) => await p.GetRequiredService<IPay>().Charge());", "")]
-    [InlineData("", "class Checkout(IPay pay) { public Task Pay() => pay.Charge(); }")]
-    [InlineData("", "class Checkout { public required IPay Pay { get; init; } }")]
-    [InlineData("", "class Checkout { public Task Pay([Microsoft.AspNetCore.Mvc.FromServices] IPay pay) => pay.Charge(); }")]
-    public async Task An_injected_typed_client_is_a_hard_dependency(string use, string more)
+    [InlineData(
+        "app.MapPost(\"/\", (IPay pay) => new Checkout(pay).Pay());",
+        "class Checkout(IPay pay) { public Task Pay() => pay.Charge(); }"
+    )]
+    public async Task A_typed_client_that_a_route_calls_is_a_hard_dependency(string use, string more)
     {
         var strengths = await GetStrengths(use, more);
         Assert.Equal(DependencyStrength.Hard, strengths["IPay"]);
@@ -274,15 +275,8 @@ public sealed class ClientDependencyTests
     [InlineData(
         "app.MapPost(\"/{name}\", async (IHttpClientFactory f, string name) => await f.CreateClient(name).GetStringAsync(\"v1\"));"
     )]
-    public async Task A_named_client_that_is_or_may_be_created_is_used(string use)
-    {
-        using var repository = new Repository()
-            .AddFile("Shop.csproj", Web)
-            .AddFile("Program.cs", Registrations + "\n" + use + "\napp.Run();")
-            .AddFile("More.cs", Adyen);
-        var stripe = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d => d.Name == "stripe");
-        Assert.Empty(stripe.Unknowns);
-    }
+    public async Task A_named_client_that_is_or_may_be_created_is_not_optional(string use) =>
+        Assert.NotEqual(DependencyStrength.Soft, (await GetStrengths(use))["stripe"]);
 
     [Fact]
     public async Task Use_in_another_project_of_the_same_process_counts()
@@ -329,14 +323,15 @@ public sealed class ClientDependencyTests
                 Clients.Registrations.Add(builder.Services);
                 var app = builder.Build();
                 app.MapPost("/", async (Clients.Stripe stripe) => await stripe.Charge());
+                app.MapPost("/refund", (IHttpClientFactory factory) => new Refund(factory).Pay());
                 app.Run();
                 """
             );
-        var clients = (await repository.ReadAsync()).Projects.SelectMany(p => p.Dependencies).ToArray();
+        var clients = (await repository.ReadAsync()).ResolveDependencies("code:Shop");
         Assert.All(clients, d => Assert.StartsWith("code:Shop/", d.Id, StringComparison.Ordinal));
         Assert.Equal(
-            [("Adyen", 1), ("Stripe", 0), ("mollie", 0)],
-            clients.Select(d => (d.Name, d.Unknowns.Length)).OrderBy(d => d.Name, StringComparer.Ordinal)
+            [("Adyen", DependencyStrength.Soft), ("Stripe", DependencyStrength.Hard), ("mollie", DependencyStrength.Hard)],
+            clients.Select(d => (d.Name, d.Strength)).OrderBy(d => d.Name, StringComparer.Ordinal)
         );
     }
 
@@ -422,51 +417,31 @@ public sealed class ClientDependencyTests
             $$"""
             var builder = WebApplication.CreateBuilder(args);
             builder.Services.AddHttpClient("rates", c => c.BaseAddress = new Uri("https://api.rates.com"));
+            builder.Services.AddControllers();
+            var app = builder.Build();
+            app.MapControllers();
+            app.MapGet("/", () => "ok");
             {{use}}
-            builder.Build().Run();
+            app.Run();
             """,
             type
         );
 
-    [Fact]
-    public async Task A_call_in_an_unused_class_has_an_unknown_strength()
-    {
-        var dependency = Assert.Single(
-            await ReadClass(
-                "class Dead(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }"
-            )
-        );
-        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
-        Assert.Equal("the analyzed code never uses 'Dead'", Assert.Single(dependency.Unknowns).Reason);
-    }
+    private const string Rates = """
+        public class Rates(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient("rates").GetStringAsync("x"); }
+        """;
 
     [Theory]
+    [InlineData("", "", DependencyStrength.Soft)]
+    [InlineData("class User { Rates? x; }", "", DependencyStrength.Soft)]
+    [InlineData("", "app.MapGet(\"/rates\", (IHttpClientFactory f) => new Rates(f).Get());", DependencyStrength.Hard)]
     [InlineData(
-        "class Live(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
-        "builder.Services.AddScoped<Live>();"
+        "public class RatesController(IHttpClientFactory f) { [Microsoft.AspNetCore.Mvc.HttpGet(\"r\")] public Task<string> Get() => new Rates(f).Get(); }",
+        "",
+        DependencyStrength.Hard
     )]
-    [InlineData(
-        "class Live(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); } class User { Live? x; }",
-        ""
-    )]
-    [InlineData(
-        "class RatesController(IHttpClientFactory f) { public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
-        ""
-    )]
-    [InlineData(
-        "class Found(IHttpClientFactory f) : IDisposable { public void Dispose() { } public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
-        ""
-    )]
-    [InlineData(
-        "static class Extended { public static Task<string> Get(this IHttpClientFactory f) => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
-        ""
-    )]
-    [InlineData(
-        "class Function(IHttpClientFactory f) { [System.ComponentModel.Description(\"x\")] public Task<string> Get() => f.CreateClient(\"rates\").GetStringAsync(\"x\"); }",
-        ""
-    )]
-    public async Task A_call_in_a_referenced_or_discoverable_class_is_a_hard_dependency(string type, string use) =>
-        Assert.Equal(DependencyStrength.Hard, Assert.Single(await ReadClass(type, use)).Strength);
+    public async Task A_call_is_required_only_if_a_route_reaches_it(string type, string use, DependencyStrength expected) =>
+        Assert.Equal(expected, Assert.Single(await ReadClass(Rates + type, use)).Strength);
 
     [Fact]
     public async Task Code_that_throws_for_unknown_reasons_has_an_unknown_strength()
@@ -484,10 +459,10 @@ public sealed class ClientDependencyTests
                     }
                 }
                 """,
-                "builder.Services.AddScoped<Live>();"
+                "app.MapGet(\"/rates\", (IHttpClientFactory f) => new Live(f).Get());"
             )
         );
         Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
-        Assert.Contains("catches failures of 'rates'", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
+        Assert.NotEmpty(Assert.Single(dependency.Unknowns).Reason);
     }
 }

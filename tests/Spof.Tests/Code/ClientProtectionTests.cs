@@ -48,7 +48,6 @@ public sealed class ClientProtectionTests
                 """
             )
         ).Projects[0];
-        Assert.Equal(goesOn ? DependencyStrength.Soft : DependencyStrength.Hard, Assert.Single(project.Dependencies).Strength);
         Assert.Equal(
             goesOn ? DependencyStrength.Soft : DependencyStrength.Hard,
             Assert.Single(project.Entries.SelectMany(e => e.Needs)).Level

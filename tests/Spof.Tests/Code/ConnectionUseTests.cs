@@ -3,9 +3,7 @@ using Spof.Model;
 
 namespace Spof.Code.Tests;
 
-/// <summary>
-/// Tests that a connection is a hard dependency if any code in the process may use it, and has an unknown strength otherwise.
-/// </summary>
+/// <summary>Tests that a connection is a hard dependency if an entry point uses it, and has an unknown strength otherwise.</summary>
 public sealed class ConnectionUseTests
 {
     private const string Properties =
@@ -39,9 +37,9 @@ public sealed class ConnectionUseTests
             .AddFile("Shop.csproj", Web)
             .AddFile("Program.cs", program)
             .AddFile("More.cs", more);
-        var project = (await repository.ReadAsync()).Projects[0];
-        Assert.Equal(project.Load.Candidates, project.Load.Bound);
-        return Assert.Single(project.Dependencies);
+        var model = await repository.ReadAsync();
+        Assert.Equal(model.Projects[0].Load.Candidates, model.Projects[0].Load.Bound);
+        return model.ResolveDependencies()[0];
     }
 
     private static string? GetUnknownReason(CodeDependency dependency) =>
@@ -77,7 +75,7 @@ public sealed class ConnectionUseTests
     {
         var dependency = await Read(CreateProgram(setup, endpoint), Context);
         Assert.Equal(
-            (DependencyStrength.Unknown, $"'{dependency.Name}' is configured, but the analyzed code never uses it"),
+            (DependencyStrength.Unknown, CodeDependency.UnreachedReason),
             (dependency.Strength, GetUnknownReason(dependency))
         );
     }
@@ -88,37 +86,26 @@ public sealed class ConnectionUseTests
         "app.MapGet(\"/\", (IMongoClient c) => c.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));",
         ""
     )]
-    [InlineData(Mongo, "", "class Orders(IMongoClient client) { public string Name => client.ToString()!; }")]
-    [InlineData(Mongo, "app.Services.GetRequiredService<IMongoClient>().GetDatabase(\"shop\");", "")]
-    [InlineData(Mongo + " services.AddScoped(p => p.GetRequiredService<IMongoClient>().GetDatabase(\"shop\"));", "", "")]
-    [InlineData(
-        Mongo,
-        "",
-        "abstract class Repository<T>(IMongoClient client) { protected IMongoCollection<T> Items => client.GetDatabase(\"shop\").GetCollection<T>(\"a\"); }"
-    )]
-    [InlineData(Producer, "", "class Outbox { public required IProducer<string, string> Producer { get; init; } }")]
     [InlineData(
         Producer,
         "app.MapPost(\"/\", ([Microsoft.AspNetCore.Mvc.FromServices] IProducer<string, string> p) => p.ProduceAsync(\"t\", new Message<string, string>()));",
         ""
     )]
-    [InlineData(Database, "", "class Orders(ShopContext db) { public int Save() => db.SaveChanges(); }")]
     [InlineData(
         Database,
-        "",
-        "class Repository<T>(T db) where T : DbContext { public int Save() => db.SaveChanges(); } class Orders : Repository<ShopContext> { public Orders(ShopContext db) : base(db) { } }"
+        "app.MapPost(\"/\", (ShopContext db) => new Orders(db).Save());",
+        "class Repository<T>(T db) where T : DbContext { public int Save() => db.SaveChanges(); } class Orders(ShopContext db) : Repository<ShopContext>(db);"
     )]
     [InlineData(
         "services.AddDbContext<DbContext, ShopContext>(o => o.UseNpgsql(\"Host=db\"));",
-        "",
-        "class Repository(DbContext db) { public int Save() => db.SaveChanges(); }"
+        "app.MapPost(\"/\", (DbContext db) => db.SaveChanges());",
+        ""
     )]
     [InlineData(
-        Database + " services.AddScoped<IUnitOfWork, ShopContext>();",
-        "",
-        "interface IUnitOfWork { int SaveChanges(); }"
+        Database + " services.AddScoped<DbContext>(p => p.GetRequiredService<ShopContext>());",
+        "app.MapPost(\"/\", (DbContext db) => db.SaveChanges());",
+        ""
     )]
-    [InlineData(Database + " services.AddScoped<DbContext>(p => p.GetRequiredService<ShopContext>());", "", "")]
     [InlineData(
         "services.AddSingleton(new Orders(new MongoClient(\"mongodb://mongo\")));",
         "app.MapGet(\"/\", (Orders o) => o.Count());",
@@ -134,7 +121,6 @@ public sealed class ConnectionUseTests
         "app.MapGet(\"/\", () => client.GetDatabase(\"shop\").GetCollection<string>(\"a\").CountDocuments(_ => true));",
         ""
     )]
-    [InlineData("var client = new MongoClient(\"mongodb://mongo\"); Warm(client); static void Warm(MongoClient c) { }", "", "")]
     [InlineData(
         "services.AddSingleton<Orders>();",
         "app.MapGet(\"/\", (Orders o) => o.Count());",
@@ -157,16 +143,16 @@ public sealed class ConnectionUseTests
             }
             """
     )]
-    public async Task A_connection_that_some_code_can_obtain_is_a_hard_dependency(string setup, string endpoint, string more)
+    public async Task A_connection_that_an_entry_point_uses_is_a_hard_dependency(string setup, string endpoint, string more)
     {
         var dependency = await Read(CreateProgram(setup, endpoint), more + Context);
-        Assert.Null(GetUnknownReason(dependency));
+        Assert.Equal(DependencyStrength.Hard, dependency.Strength);
     }
 
     [Fact]
     public async Task A_client_created_in_an_unused_class_is_not_a_hard_dependency() =>
         Assert.Equal(
-            "the analyzed code never uses 'Dead'",
+            CodeDependency.UnreachedReason,
             GetUnknownReason(
                 await Read(
                     CreateProgram(""),
@@ -176,13 +162,9 @@ public sealed class ConnectionUseTests
         );
 
     [Theory]
-    [InlineData("class Orders(IMongoClient client) { public object All => client.GetDatabase(\"a\"); }", null)]
-    [InlineData("class Orders { }", "'MongoDb' is configured, but the analyzed code never uses it")]
-    [InlineData(
-        "/* IMongoClient */ class Orders { const string Name = \"IMongoClient\"; }",
-        "'MongoDb' is configured, but the analyzed code never uses it"
-    )]
-    public async Task A_use_in_another_project_of_the_process_counts(string sibling, string? doubt)
+    [InlineData("client.GetDatabase(\"a\").GetCollection<string>(\"a\").CountDocuments(_ => true)", null)]
+    [InlineData("0", CodeDependency.UnreachedReason)]
+    public async Task A_use_in_another_project_of_the_process_counts(string count, string? doubt)
     {
         using var repository = new Repository()
             .AddFile("Platform/Platform.csproj", Library)
@@ -191,7 +173,7 @@ public sealed class ConnectionUseTests
                 "public static class Setup { public static void AddStore(this IServiceCollection services) => " + Mongo + " }"
             )
             .AddFile("Orders/Orders.csproj", Library)
-            .AddFile("Orders/Orders.cs", sibling)
+            .AddFile("Orders/Orders.cs", $"public class Orders(IMongoClient client) {{ public long Count() => {count}; }}")
             .AddFile("Other/Other.csproj", Web)
             .AddFile("Other/Program.cs", CreateProgram("", "app.MapGet(\"/\", (IMongoClient c) => c.ToString());"))
             .AddFile(
@@ -202,14 +184,17 @@ public sealed class ConnectionUseTests
                     StringComparison.Ordinal
                 )
             )
-            .AddFile("Shop/Program.cs", CreateProgram("services.AddStore();"));
-        var dependency = Assert.Single((await repository.ReadAsync()).Projects.SelectMany(p => p.Dependencies));
+            .AddFile(
+                "Shop/Program.cs",
+                CreateProgram("services.AddStore();", "app.MapGet(\"/\", (IMongoClient c) => new Orders(c).Count());")
+            );
+        var dependency = Assert.Single((await repository.ReadAsync()).ResolveDependencies("code:Shop"));
         Assert.Equal(("code:Shop/MongoDb", doubt), (dependency.Id, GetUnknownReason(dependency)));
     }
 
     [Theory]
     [InlineData("", DependencyStrength.Unknown)]
-    [InlineData("app.MapGet(\"/\", (IMongoDatabase d) => d.ToString());", DependencyStrength.Hard)]
+    [InlineData("app.MapGet(\"/\", (IMongoDatabase d) => d.DropCollection(\"a\"));", DependencyStrength.Hard)]
     public async Task An_unused_registration_that_does_not_bind_is_not_a_hard_dependency(
         string endpoint,
         DependencyStrength strength
@@ -225,7 +210,7 @@ public sealed class ConnectionUseTests
                 )
             )
             .AddFile("Program.cs", CreateProgram("builder.AddMongoDBClient(\"reviews\");", endpoint));
-        var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
+        var dependency = Assert.Single((await repository.ReadAsync()).ResolveDependencies());
         Assert.Equal(strength == DependencyStrength.Unknown, GetUnknownReason(dependency) is not null);
     }
 
@@ -236,9 +221,12 @@ public sealed class ConnectionUseTests
             .AddFile("Shop.csproj", Web)
             .AddFile(
                 "Program.cs",
-                CreateProgram("services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));")
+                CreateProgram(
+                    "services.AddSingleton<IConnectionMultiplexer>(ConnectionMultiplexer.Connect(\"redis\"));",
+                    "app.MapGet(\"/\", () => 1);"
+                )
             );
-        var dependencies = (await repository.ReadAsync()).Projects[0].Dependencies;
+        var dependencies = (await repository.ReadAsync()).ResolveDependencies();
         Assert.Equal(
             [(UsagePhases.Startup, DependencyStrength.Hard), (UsagePhases.Request, DependencyStrength.Unknown)],
             dependencies.OrderBy(d => d.Phase).Select(d => (d.Phase, d.Strength))
@@ -246,7 +234,7 @@ public sealed class ConnectionUseTests
     }
 
     [Theory]
-    [InlineData("https://api.other.com/v1", "every analyzed call of 'stripe' uses an absolute URL with another host")]
+    [InlineData("https://api.other.com/v1", CodeDependency.UnreachedReason)]
     [InlineData("https://api.stripe.com/v2", null)]
     [InlineData("v1", null)]
     public async Task The_base_address_of_a_client_whose_calls_all_go_elsewhere_has_an_unknown_strength(
@@ -263,7 +251,7 @@ public sealed class ConnectionUseTests
                     $"app.MapGet(\"/\", (IHttpClientFactory f) => f.CreateClient(\"stripe\").GetStringAsync(\"{called}\"));"
                 )
             );
-        var own = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d =>
+        var own = Assert.Single((await repository.ReadAsync()).ResolveDependencies(), d =>
             d.Address.Endpoints is [{ Host: "api.stripe.com" }]
         );
         Assert.Equal(

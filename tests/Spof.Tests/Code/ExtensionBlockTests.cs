@@ -60,7 +60,7 @@ public sealed class ExtensionBlockTests
                 """
             );
 
-        var dependency = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies);
+        var dependency = Assert.Single((await repository.ReadAsync()).ResolveDependencies());
 
         Assert.Equal("rates.acme.com", Assert.Single(dependency.Address.Endpoints).Host);
         Assert.Equal(DependencyStrength.Soft, dependency.Strength);

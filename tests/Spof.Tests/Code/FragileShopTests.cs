@@ -60,7 +60,7 @@ public sealed class FragileShopTests
         using var repository = CopySample();
         var model = await repository.ReadAsync();
         var clients = model
-            .Projects.SelectMany(p => p.Dependencies)
+            .Projects.SelectMany(p => model.ResolveDependencies(p.Id))
             .Where(d => d.Technology == TechnologyIds.Http)
             .ToDictionary(d => d.Id);
         Assert.Equal(

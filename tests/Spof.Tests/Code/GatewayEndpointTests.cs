@@ -20,7 +20,7 @@ public sealed class GatewayEndpointTests
         "app.MapGet(\"/quote\", (NpgsqlDataSource db) => db.CreateCommand(\"select 1\").ExecuteScalarAsync());";
 
     private const string Controller =
-        "public class QuoteController(NpgsqlDataSource db) : Microsoft.AspNetCore.Mvc.ControllerBase { public object Get() => db.CreateCommand(\"select 1\"); }";
+        "public class QuoteController(NpgsqlDataSource db) : Microsoft.AspNetCore.Mvc.ControllerBase { [Microsoft.AspNetCore.Mvc.HttpGet(\"quote\")] public object? Get() => db.CreateCommand(\"select 1\").ExecuteScalar(); }";
 
     private static async Task<CodeProject> Read(string endpoints, string more = "", string forwarding = "app.MapReverseProxy();")
     {
@@ -31,7 +31,7 @@ public sealed class GatewayEndpointTests
                 "Program.cs",
                 $"""
                 var builder = WebApplication.CreateBuilder(args);
-                builder.Services.AddNpgsqlDataSource("Host=pg");
+                builder.Services.AddNpgsqlDataSource("Host=pg").AddControllers();
                 var app = builder.Build();
                 {endpoints}
                 {forwarding}
@@ -58,12 +58,11 @@ public sealed class GatewayEndpointTests
 
     [Theory]
     [InlineData(
-        "app.Use(async (HttpContext c, RequestDelegate next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>().CreateCommand(\"\"); await next(c); });",
+        "app.Use(async (HttpContext c, RequestDelegate next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>().CreateCommand(\"\").ExecuteScalar(); await next(c); });",
         ""
     )]
-    [InlineData("", "public class Quotes(NpgsqlDataSource db) { public object Get() => db.CreateCommand(\"select 1\"); }")]
     [InlineData(
-        "app.MapReverseProxy(p => p.Use((c, next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>(); return next(c); }));",
+        "app.MapReverseProxy(p => p.Use((c, next) => { c.RequestServices.GetRequiredService<NpgsqlDataSource>().CreateCommand(\"\").ExecuteScalar(); return next(c); }));",
         ""
     )]
     public async Task A_dependency_that_other_code_also_uses_may_be_required_for_forwarding(string middleware, string more) =>

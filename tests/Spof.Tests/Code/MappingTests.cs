@@ -60,45 +60,7 @@ public sealed class MappingTests
         };
 
     private static CodeDependency MapSingleDependency(ClientFact client) =>
-        Assert.Single(ClientMapper.ToDependencies(client, "Shop", ProjectKind.Web)).Dependency;
-
-    [Theory]
-    [InlineData(DependencyStrength.Unknown)]
-    [InlineData(DependencyStrength.Hard, CallOutcome.Propagates)]
-    [InlineData(DependencyStrength.Hard, CallOutcome.Rethrows)]
-    [InlineData(DependencyStrength.Hard, CallOutcome.Substitutes, CallOutcome.Propagates)]
-    [InlineData(DependencyStrength.Soft, CallOutcome.Substitutes, CallOutcome.Substitutes)]
-    internal void Strength_follows_from_what_calls_do_when_they_fail(
-        DependencyStrength strength,
-        params CallOutcome[] outcomes
-    ) =>
-        Assert.Equal(
-            strength,
-            MapSingleDependency(
-                CreateClient(
-                    CreateLiteralAddress("https://api.stripe.com"),
-                    ResilienceFact.None,
-                    [.. outcomes.Select(o => CreateCallSite(o))]
-                )
-            ).Strength
-        );
-
-    [Fact]
-    public void A_fallback_strategy_may_call_another_host_so_it_is_neither_hard_nor_soft()
-    {
-        var dependency = MapSingleDependency(
-            CreateClient(
-                CreateLiteralAddress("https://api.stripe.com"),
-                ResilienceFact.None with
-                {
-                    HasFallback = true,
-                },
-                CreateCallSite(CallOutcome.Propagates)
-            )
-        );
-        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
-        Assert.Contains("fallback", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
-    }
+        Assert.Single(ClientMapper.ToDependencies(client, "Shop")).Dependency;
 
     [Fact]
     public void A_client_carries_address_access_and_resilience()
@@ -155,18 +117,11 @@ public sealed class MappingTests
                     CreateCallSite(CallOutcome.Propagates),
                     CreateCallSite(CallOutcome.Substitutes, address: CreateLiteralAddress("https://rates.acme.example/today"))
                 ),
-                "Shop",
-                ProjectKind.Web
+                "Shop"
             )
             .Select(d => d.Dependency)
             .ToArray();
-        Assert.Equal(
-            [
-                ("code:Shop/Payments", DependencyStrength.Hard),
-                ("code:Shop/Payments@https://rates.acme.example", DependencyStrength.Soft),
-            ],
-            dependencies.Select(d => (d.Id, d.Strength))
-        );
+        Assert.Equal(["code:Shop/Payments", "code:Shop/Payments@https://rates.acme.example"], dependencies.Select(d => d.Id));
     }
 
     [Fact]
@@ -180,7 +135,7 @@ public sealed class MappingTests
                 CreateCallSite(CallOutcome.Substitutes, isUnsafe: true)
             )
         );
-        Assert.Equal((DependencyStrength.Hard, AccessModes.Read), (dependency.Strength, dependency.Access));
+        Assert.Equal(AccessModes.Read, dependency.Access);
         Assert.Equal(
             AccessModes.Both,
             MapSingleDependency(
@@ -214,12 +169,8 @@ public sealed class MappingTests
                 {
                     IsDevelopmentOnly = true,
                 },
-                "Shop",
-                ProjectKind.Web
+                "Shop"
             )
-        );
-        Assert.Empty(
-            ConnectionMapper.ToDependencies(CreateConnection() with { IsDevelopmentOnly = true }, "Shop", ProjectKind.Web)
         );
     }
 
@@ -240,60 +191,13 @@ public sealed class MappingTests
     [Fact]
     public void A_connection_string_is_parsed_by_the_rules_of_its_driver_and_shows_no_secret()
     {
-        var dependency = Assert.Single(
-            ConnectionMapper.ToDependencies(
-                CreateConnection() with
-                {
-                    IsCallerFailedByOutage = true,
-                    Phase = UsePhase.Startup | UsePhase.Request,
-                },
-                "Shop",
-                ProjectKind.Web
-            )
-        );
+        var dependency = ConnectionMapper.ToDependency(CreateConnection(), "Shop");
         Assert.Equal(new EndpointAddress("db", 1433, null, null, "d"), Assert.Single(dependency.Address.Endpoints));
-        Assert.Equal(
-            (DependencyStrength.Hard, UsagePhases.Startup | UsagePhases.Request),
-            (dependency.Strength, dependency.Phase)
-        );
         var evidence = Assert.Single(dependency.Evidence);
         Assert.Equal(("src/C.cs", 3, 16), (evidence.At.Path, evidence.At.Line, evidence.At.Column));
         Assert.Contains("string s", evidence.Text);
         Assert.DoesNotContain("hunter2", evidence.Text);
     }
-
-    [Fact]
-    public void An_unguarded_startup_connection_that_requests_do_not_require_is_a_startup_dependency()
-    {
-        var connection = CreateConnection() with
-        {
-            IsCallerFailedByOutage = false,
-            IsStartupFailedByOutage = true,
-            Phase = UsePhase.Startup | UsePhase.Request,
-        };
-        Assert.Equal(
-            [
-                ("code:Shop/Orders@start", DependencyStrength.Hard, UsagePhases.Startup),
-                ("code:Shop/Orders", DependencyStrength.Soft, UsagePhases.Request),
-            ],
-            ConnectionMapper.ToDependencies(connection, "Shop", ProjectKind.Web).Select(d => (d.Id, d.Strength, d.Phase))
-        );
-        Assert.Equal(
-            DependencyStrength.Soft,
-            Assert
-                .Single(
-                    ConnectionMapper.ToDependencies(connection with { IsStartupFailedByOutage = false }, "Shop", ProjectKind.Web)
-                )
-                .Strength
-        );
-    }
-
-    [Fact]
-    public void Calls_of_a_running_worker_are_background_work() =>
-        Assert.Equal(
-            UsagePhases.Background,
-            Assert.Single(ConnectionMapper.ToDependencies(CreateConnection(), "Shop", ProjectKind.Worker)).Phase
-        );
 
     [Theory]
     [InlineData("Ask(\n  ships.Count(20), stop);  \n", "ships.Count(20), stop);")]

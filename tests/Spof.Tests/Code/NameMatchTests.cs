@@ -264,12 +264,10 @@ public sealed class NameMatchTests
                 .Single(
                     (
                         await NameMatchTests.Read(
-                            $"{import}\n{Start}builder.Services.{registration};\nclass Orders({type} x) {{ public async Task Save() {{ {body} }} }}",
+                            $"{import}\n{Start}builder.Services.{registration};\nvar app = builder.Build();\napp.MapPost(\"/\", async ({type} x) => {{ {body} }});\napp.Run();",
                             "AWSSDK.SQS"
                         )
-                    )
-                        .Projects[0]
-                        .Dependencies
+                    ).ResolveDependencies()
                 )
                 .Strength;
         Assert.Equal(DependencyStrength.Hard, await Read($"await x.{call};"));
@@ -462,14 +460,13 @@ public sealed class NameMatchTests
     }
 
     [Fact]
-    public async Task The_failure_behavior_of_a_call_matched_by_name_is_unknown()
+    public async Task A_call_matched_by_name_whose_failure_is_caught_is_soft()
     {
         var model = await Read(
             Start + "try { await Missing.HttpClients.Rates.GetAsync(\"https://rates.example.org/today\"); } catch { }"
         );
-        var dependency = Assert.Single(model.Projects[0].Dependencies);
-        Assert.Equal(DependencyStrength.Unknown, dependency.Strength);
-        Assert.Contains("matched by name", Assert.Single(dependency.Unknowns).Reason, StringComparison.Ordinal);
+        var dependency = Assert.Single(model.ResolveDependencies());
+        Assert.Equal((PremiseBasis.Guessed, DependencyStrength.Soft), (dependency.Evidence[0].Basis, dependency.Strength));
     }
 
     [Theory]
@@ -489,7 +486,7 @@ public sealed class NameMatchTests
             Start
                 + "var http = new HttpClient(new Missing.Handler(), 1, 2) { BaseAddress = new Uri(\"https://a.example.org\") };\nawait http.GetStringAsync(\"/x\");"
         );
-        var dependency = Assert.Single(model.Projects[0].Dependencies);
+        var dependency = Assert.Single(model.ResolveDependencies());
         Assert.Equal(
             ("Http Program https://a.example.org Guessed", DependencyStrength.Hard, AccessModes.Read),
             (FormatDependency(dependency), dependency.Strength, dependency.Access)

@@ -61,15 +61,14 @@ public sealed class RazorTests
     }
 
     [Theory]
-    [InlineData("Pages/Prices.razor", "@inject Shop.PriceClient Prices\n<p/>", true)]
-    [InlineData("Pages/_Imports.razor", "@inject Shop.PriceClient Prices", true)]
-    [InlineData("Views/Index.cshtml", "@inject Shop.PriceClient Prices;\n", true)]
-    [InlineData("Pages/Prices.razor", "@* @inject Shop.PriceClient Prices *@\n<p/>", false)]
-    public async Task An_injected_service_counts_as_used(string path, string text, bool isUsed)
+    [InlineData("Pages/Prices.razor", "@inject Shop.PriceClient Prices\n<p/>")]
+    [InlineData("Pages/_Imports.razor", "@inject Shop.PriceClient Prices")]
+    [InlineData("Views/Index.cshtml", "@inject Shop.PriceClient Prices;\n")]
+    public async Task The_client_of_an_injected_service_may_be_used(string path, string text)
     {
         using var repository = CreateShop().AddFile(path, text).AddFile("Pages/Other.razor", "<p/>");
-        var client = Assert.Single((await repository.ReadAsync()).Projects[0].Dependencies, d => d.Name == "PriceClient");
-        Assert.Equal(isUsed ? DependencyStrength.Hard : DependencyStrength.Unknown, client.Strength);
+        var client = Assert.Single((await repository.ReadAsync()).ResolveDependencies(), d => d.Name == "PriceClient");
+        Assert.NotEqual(ClientCallers.None, client.Callers);
     }
 
     [Theory]

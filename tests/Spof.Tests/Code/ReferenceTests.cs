@@ -432,11 +432,10 @@ public sealed class ReferenceTests
                 builder.Build().Run();
                 interface IStock { [Get("/x")] Task<string> Get(); }
                 """
-            )
-            .AddPackage("Refit.HttpClientFactory", "99.0.0", "public class Unrelated;");
+            );
 
     [Fact]
-    public async Task A_package_without_a_central_version_is_a_gap_and_no_local_version_is_used()
+    public async Task A_package_without_a_central_version_is_a_gap()
     {
         using var repository = CreateCentralPackageRepository("");
         var model = await repository.ReadAsync();
@@ -453,7 +452,8 @@ public sealed class ReferenceTests
     [InlineData("<PackageVersion Include=\"refit.httpclientfactory\" Version=\"8.0.0\" />")]
     public async Task A_package_with_a_central_version_is_not_a_gap(string version)
     {
-        using var repository = CreateCentralPackageRepository(version);
+        using var repository = CreateCentralPackageRepository(version)
+            .AddPackage("Refit.HttpClientFactory", "99.0.0", "public class Unrelated;");
         Assert.Empty((await repository.ReadAsync()).Gaps);
     }
 }

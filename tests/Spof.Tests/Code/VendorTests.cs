@@ -52,7 +52,7 @@ public sealed class VendorTests
     )]
     public async Task A_vendor_call_is_matched_by_name(string import, string statements, string expected)
     {
-        var dependency = Assert.Single((await Read($"{import}\n{statements}")).Projects[0].Dependencies);
+        var dependency = Assert.Single((await Read($"{import}\n{statements}")).ResolveDependencies());
         Assert.Equal(expected, $"{dependency.Name} {Assert.Single(dependency.Address.Endpoints).Host} {dependency.Access}");
         Assert.Equal((PremiseBasis.Guessed, DependencyStrength.Hard), (dependency.Evidence[0].Basis, dependency.Strength));
     }
@@ -102,7 +102,7 @@ public sealed class VendorTests
                 app.Run();
                 """
             )
-        ).Projects[0].Dependencies;
+        ).ResolveDependencies();
         var first = Assert.Single(dependencies, d => d.Name == "SendGrid");
         var second = Assert.Single(dependencies, d => d.Name != "SendGrid");
         Assert.Equal((DependencyStrength.Soft, DependencyStrength.Hard), (first.Strength, second.Strength));

@@ -38,9 +38,15 @@ public sealed class WholeSolutionTests
         {
             var model = await repository.ReadAsync();
             Assert.DoesNotContain(model.Gaps, g => g.Kind == GapKind.Error);
-            return Assert.Single(model.Projects, p => p.Id == project);
+            var found = Assert.Single(model.Projects, p => p.Id == project);
+            return found with { Dependencies = [.. Resolve(model, found)] };
         }
     }
+
+    private static IEnumerable<CodeDependency> Resolve(CodeModel model, CodeProject owner) =>
+        model
+            .ResolveDependencies(owner.Entries.IsEmpty ? "code:Shop" : owner.Id)
+            .IntersectBy(owner.Dependencies.Select(d => d.Id), d => d.Id);
 
     private static string FormatDependency(CodeDependency dependency) =>
         $"{dependency.Id} {dependency.Address.Key ?? dependency.Address.Endpoints.FirstOrDefault()?.Host} {dependency.Strength}";
@@ -159,7 +165,7 @@ public sealed class WholeSolutionTests
         {
             var model = await repository.ReadAsync();
             Assert.DoesNotContain(model.Gaps, g => g.Kind == GapKind.Error);
-            return [.. model.Projects.SelectMany(p => p.Dependencies).Select(FormatDependency)];
+            return [.. model.Projects.SelectMany(p => Resolve(model, p)).Select(FormatDependency)];
         }
     }
 
@@ -279,7 +285,7 @@ public sealed class WholeSolutionTests
             .AddFile("Platform/Platform.csproj", CreateLibraryProject())
             .AddFile("Platform/Platform.cs", CatalogClient);
         var model = await repository.ReadAsync();
-        var dependency = Assert.Single(model.Projects.SelectMany(p => p.Dependencies));
+        var dependency = Assert.Single(model.ResolveDependencies("code:Shop"));
         Assert.Equal("code:Shop/ICatalog Apis:Prices:Url Hard", FormatDependency(dependency));
         Assert.Equal(
             ["Shop/Program.cs", "Platform/Platform.cs", "Platform/Platform.cs"],
@@ -449,7 +455,8 @@ public sealed class WholeSolutionTests
                 """
                 builder.Services.AddHttpClient<Stripe>(c => c.BaseAddress = new Uri("https://api.stripe.com"));
                 builder.Services.AddHttpClient<Adyen>(c => c.BaseAddress = new Uri("https://api.adyen.com"));
-                """
+                """,
+                "app.MapPost(\"/\", (Stripe a, Adyen b) => new Checkout(a, b).Pay());"
             ),
             PaymentLibrary,
             checkout
@@ -574,7 +581,8 @@ public sealed class WholeSolutionTests
             await GetDependenciesAsync(
                 CreateSolution(
                     CreateProgram(
-                        $"builder.Services.AddHttpClient(\"{name}\", c => c.BaseAddress = new Uri(builder.Configuration[\"Catalog:Url\"]!));"
+                        $"builder.Services.AddHttpClient(\"{name}\", c => c.BaseAddress = new Uri(builder.Configuration[\"Catalog:Url\"]!));",
+                        "app.MapGet(\"/\", (IHttpClientFactory factory) => new Reader(factory).Get());"
                     ),
                     """public class Reader(IHttpClientFactory factory) { public async Task<string> Get() => await factory.CreateClient("catalog").GetStringAsync("items"); }"""
                 )
@@ -617,7 +625,7 @@ public sealed class WholeSolutionTests
         var model = await repository.ReadAsync();
         Assert.Equal(
             "code:Shop/ICatalog Catalog:Url Hard",
-            FormatDependency(Assert.Single(model.Projects.SelectMany(p => p.Dependencies)))
+            FormatDependency(Assert.Single(model.ResolveDependencies("code:Shop")))
         );
         var shop = Assert.Single(model.Projects, p => p.Id == "code:Shop");
         Assert.Equal(["Platform/Platform.csproj"], shop.References);

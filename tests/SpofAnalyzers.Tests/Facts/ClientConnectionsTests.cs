@@ -152,89 +152,11 @@ public sealed class ClientConnectionsTests
 
     private const string Handled = "try { BODY } catch (Exception) { }";
 
-    [Theory]
-    [InlineData(
-        "services.AddSingleton<IMongoClient>(_ => new MongoClient(\"mongodb://m\"));",
-        "IMongoCollection<string> x",
-        "await x.InsertOneAsync(\"a\");"
-    )]
-    [InlineData(
-        "services.AddSingleton<IMongoClient>(_ => new MongoClient(\"mongodb://m\"));",
-        "IMongoCollection<string> x",
-        "await x.Find(_ => true).FirstOrDefaultAsync();"
-    )]
-    [InlineData(
-        "services.AddSingleton(new ProducerBuilder<string, string>(new ProducerConfig { BootstrapServers = \"k\" }).Build());",
-        "IProducer<string, string> x",
-        "await x.ProduceAsync(\"t\", new Message<string, string>());"
-    )]
-    [InlineData("services.AddAWSService<IAmazonS3>();", "IAmazonS3 x", "await x.DeleteObjectAsync(\"b\", \"k\");")]
-    [InlineData(
-        "services.AddSingleton(new BlobServiceClient(configuration[\"Files\"]));",
-        "BlobContainerClient x",
-        "await x.DeleteBlobAsync(\"a\");"
-    )]
-    [InlineData(
-        "services.AddSingleton<INatsConnection>(new NatsConnection(new NatsOpts { Url = \"nats://n\" }));",
-        "INatsConnection x",
-        "await x.PublishAsync(\"a\");"
-    )]
-    public void The_caller_of_a_client_survives_a_failure_only_if_every_use_is_handled(
-        string setup,
-        string parameter,
-        string call
-    )
-    {
-        ConnectionFact Read(string body) =>
-            Assert.Single(ExtractFacts(setup, $"class Orders({parameter}) {{ public async Task Save() {{ {body} }} }}"));
-        Assert.True(Read(call).IsCallerFailedByOutage);
-        Assert.False(Read(Handled.Replace("BODY", call, StringComparison.Ordinal)).IsCallerFailedByOutage);
-        Assert.True(Read(Handled.Replace("BODY", call, StringComparison.Ordinal) + call).IsCallerFailedByOutage);
-        Assert.Null(Read("await Task.Yield();").IsCallerFailedByOutage);
-    }
-
-    [Fact]
-    public void A_consumer_that_swallows_errors_still_fails_without_its_broker() =>
-        Assert.True(
-            Assert
-                .Single(
-                    ExtractFacts(
-                        "services.AddSingleton(new ConsumerBuilder<string, string>(new ConsumerConfig { BootstrapServers = \"k\" }).Build());",
-                        "class Reader(IConsumer<string, string> x) { public void Run() { while (true) { try { x.Consume(100); } catch (ConsumeException) { } } } }"
-                    )
-                )
-                .IsCallerFailedByOutage
-        );
-
     [Fact]
     public void A_type_of_the_same_name_in_another_namespace_is_not_a_client() =>
         Assert.Empty(
             new FactProbe(
                 "var c = new Acme.MongoClient(\"mongodb://mongo\"); namespace Acme { class MongoClient(string url) { public string Url => url; } }"
             ).Connections
-        );
-
-    [Fact]
-    public void A_client_created_in_a_hosted_service_is_a_background_dependency() =>
-        Assert.Equal(
-            UsePhase.Background,
-            Assert
-                .Single(
-                    ExtractFacts(
-                        "services.AddHostedService<Reader>();",
-                        """
-                        class Reader(IConfiguration configuration) : BackgroundService
-                        {
-                            protected override Task ExecuteAsync(System.Threading.CancellationToken token)
-                            {
-                                var config = new ConsumerConfig { GroupId = "g", BootstrapServers = configuration["Kafka"] };
-                                using var consumer = new ConsumerBuilder<string, string>(config).Build();
-                                return Task.CompletedTask;
-                            }
-                        }
-                        """
-                    )
-                )
-                .Phase
         );
 }

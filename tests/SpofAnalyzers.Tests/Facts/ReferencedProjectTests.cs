@@ -135,7 +135,7 @@ public sealed class ReferencedProjectTests
             [library.ToMetadataReference()]
         );
         var context = new FactContext(program, ConfigurationView.Empty, FactOptions.Default);
-        var (clients, _) = HttpFacts.Extract(context, [program.SyntaxTrees[0]], TestContext.Current.CancellationToken);
+        var clients = HttpFacts.Extract(context, [program.SyntaxTrees[0]], TestContext.Current.CancellationToken);
         Assert.Single(clients.Facts);
         Assert.Equal(bound, context.SemanticModelCount);
     }

@@ -15,7 +15,7 @@ internal static class ClientCode
     public static IReadOnlyList<ClientFact> ExtractClients(FactOptions options, params string[] sources)
     {
         var (context, trees) = CreateContext(options, sources);
-        return HttpFacts.Extract(context, trees, TestContext.Current.CancellationToken).Clients.Facts;
+        return HttpFacts.Extract(context, trees, TestContext.Current.CancellationToken).Facts;
     }
 
     /// <summary>Compiles a program for extraction.</summary>

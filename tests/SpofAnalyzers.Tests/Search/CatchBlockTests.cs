@@ -39,16 +39,6 @@ public sealed class CatchBlockTests
     }
 
     [Theory]
-    [MemberData(nameof(Handlers))]
-    public void A_catch_block_determines_whether_a_database_failure_propagates(string handler, bool fails)
-    {
-        const string Call =
-            "await using var connection = new Npgsql.NpgsqlConnection(\"Host=db\"); await connection.OpenAsync();";
-        var probe = new FactProbe(CreateSource(Call, handler, "Npgsql.NpgsqlException"));
-        Assert.Equal(fails, Assert.Single(probe.Connections).IsCallerFailedByOutage);
-    }
-
-    [Theory]
     [InlineData("return HealthCheckResult.Unhealthy(e.Message);", nameof(CallOutcome.Substitutes))]
     [InlineData("throw new InvalidOperationException(e.Message);", nameof(CallOutcome.Rethrows))]
     public void A_health_check_that_reports_a_failure_does_not_fail(string handler, string outcome)

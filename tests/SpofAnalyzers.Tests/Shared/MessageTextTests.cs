@@ -16,7 +16,7 @@ public sealed class MessageTextTests
     {
         var name = new string('n', length);
 
-        Assert.Equal($"'{name}' has no standby.{rest}", DiagnosticMessageFormatter.Format(Format, [name]));
+        Assert.Equal($"'{name}' has no standby.{rest}", RuleMessage.Create(Format, [name]).Format());
     }
 
     [Fact]
@@ -24,7 +24,7 @@ public sealed class MessageTextTests
     {
         var name = "St. " + new string('n', 165);
 
-        Assert.Equal($"'{name}' has no standby. Add one.", DiagnosticMessageFormatter.Format(Format, [name]));
+        Assert.Equal($"'{name}' has no standby. Add one.", RuleMessage.Create(Format, [name]).Format());
     }
 
     [Theory]
@@ -35,12 +35,9 @@ public sealed class MessageTextTests
     {
         var name = new string('n', length);
 
-        var message = DiagnosticMessageFormatter.ReplaceConsequence(
-            DiagnosticMessageFormatter.Format(Format, [name]),
-            "It runs 3 replicas."
-        );
+        var message = RuleMessage.Create(Format, [name]) with { Consequence = "It runs 3 replicas." };
 
-        Assert.Equal($"'{name}' has no standby.{rest}", message);
+        Assert.Equal($"'{name}' has no standby.{rest}", message.Format(keepsConsequence: true));
     }
 
     [Theory]
@@ -48,5 +45,5 @@ public sealed class MessageTextTests
     [InlineData("a b", "a and b")]
     [InlineData("a b c d e", "a, b and 3 more")]
     public void A_list_shows_two_names_and_counts_the_rest(string names, string expected) =>
-        Assert.Equal(expected, DiagnosticMessageFormatter.ListNames(names.Split(' ')));
+        Assert.Equal(expected, RuleMessage.ListNames(names.Split(' ')));
 }

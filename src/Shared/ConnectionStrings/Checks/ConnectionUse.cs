@@ -17,6 +17,17 @@ internal enum ConnectionDriver
     Embedded,
 }
 
+/// <summary>Specifies what a rule looks for in a connection string.</summary>
+internal enum ConnectionCheck
+{
+    SingleRelationalHost,
+    FailoverConflict,
+    LocalFile,
+    SingleMongoHost,
+    AbortOnConnect,
+    SingleRedisHost,
+}
+
 /// <summary>
 /// Represents a rule's result for a connection string. Contains keywords and hosts, but never the whole string.
 /// </summary>
@@ -33,12 +44,14 @@ internal sealed record ConnectionStringIssue(string Fix, string? Caveat, params 
 /// Describes how the code uses a connection string, and analyzes the string in that context. The analyzers pass strings from
 /// literals and settings files. The <c>spof</c> tool also passes those from environment variables, ConfigMaps and Secrets.
 /// </summary>
+/// <param name="Check">What the rule looks for.</param>
 /// <param name="Driver">The client library that parses the connection string.</param>
 /// <param name="Name">The name of the connection in messages.</param>
 /// <param name="Key">The configuration key of the connection string, or null for a literal.</param>
 /// <param name="Options">The failover options that are set in code.</param>
 /// <param name="ExemptHosts">The hosts and suffixes that the user has declared not to be single machines.</param>
 internal sealed record ConnectionUse(
+    ConnectionCheck Check,
     ConnectionDriver Driver,
     string Name,
     string? Key,
@@ -58,30 +71,28 @@ internal sealed record ConnectionUse(
     /// <summary>The option that is set if this is the program's only connection.</summary>
     public const string OnlyConnectionOption = "alone";
 
-    /// <summary>Applies a rule to a connection string. Returns null if the rule finds no issue.</summary>
-    /// <param name="ruleId">The ID of a rule that analyzes connection strings.</param>
+    /// <summary>Checks a connection string. Returns null if it has no issue.</summary>
     /// <param name="connectionString">The complete connection string.</param>
     /// <param name="location">The location of the connection string as shown in the message, or null for a literal.</param>
-    public ConnectionStringIssue? Analyze(string ruleId, string connectionString, string? location)
+    public ConnectionStringIssue? Analyze(string connectionString, string? location)
     {
         var locationSuffix = location is null ? "" : " (" + location + ")";
-        return ruleId switch
+        return Check switch
         {
-            RuleIds.DatabaseWithoutFailover => SingleHostChecks.AnalyzeRelationalConnection(
+            ConnectionCheck.SingleRelationalHost => SingleHostChecks.AnalyzeRelationalConnection(
                 connectionString,
                 locationSuffix,
                 this
             ),
-            RuleIds.ConflictingFailoverSettings => AnalyzeFailoverConflicts(connectionString, locationSuffix),
-            RuleIds.LocalDatabaseFile => LocalDatabaseFileCheck.Analyze(
+            ConnectionCheck.FailoverConflict => AnalyzeFailoverConflicts(connectionString, locationSuffix),
+            ConnectionCheck.LocalFile => LocalDatabaseFileCheck.Analyze(
                 connectionString,
                 isFromConfiguration: location is not null,
                 this
             ),
-            RuleIds.SingleMongoServer => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
-            RuleIds.RedisBlocksStartup => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
-            RuleIds.SingleEndpoint => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
-            _ => throw new ArgumentException($"{ruleId} does not analyze connection strings.", nameof(ruleId)),
+            ConnectionCheck.SingleMongoHost => SingleHostChecks.AnalyzeMongoConnection(connectionString, locationSuffix, this),
+            ConnectionCheck.AbortOnConnect => RedisConfigurationChecks.AnalyzeAbortOnConnect(connectionString, this),
+            _ => RedisConfigurationChecks.AnalyzeSingleEndpoint(connectionString, locationSuffix, this),
         };
     }
 

@@ -37,20 +37,33 @@ internal static class MinimalApiEntryPoints
             }
         }
 
-        return entries.Values.Concat(FindComputedProxyRoutes(web.Graph));
+        return entries.Values.Concat(FindProxyRoutes(web.Graph));
     }
 
-    /// <summary>Returns one route for all those that the program's own provider gives YARP at run time.</summary>
-    private static IEnumerable<ProgramEntryPoint> FindComputedProxyRoutes(CallGraph graph)
+    /// <summary>Returns one route for all those of YARP's configuration, and one for those that the program computes.</summary>
+    private static IEnumerable<ProgramEntryPoint> FindProxyRoutes(CallGraph graph)
     {
-        if (
-            graph.Log.Find("MapReverseProxy") is [var mapping, ..]
-            && graph.Types.GetSubclassesOfLibraryType("IProxyConfigProvider").Any()
-        )
+        if (graph.Log.Find("MapReverseProxy") is not [var mapping, ..])
+        {
+            yield break;
+        }
+
+        var route = new ProgramEntryPoint(EntryKind.Route, $"{AnyHttpMethod} /{AnyPath}", graph.CreateScope(mapping.NameSyntax))
+        {
+            Condition = mapping.Condition,
+        };
+        yield return route with
+        {
+            IsReverseProxy = true,
+        };
+        if (graph.Types.GetSubclassesOfLibraryType("IProxyConfigProvider").Any())
         {
             var scope = graph.CreateScope(mapping.NameSyntax);
             scope.AddUnresolvedCall("an 'IProxyConfigProvider' computes the routes and destinations of YARP");
-            yield return new(EntryKind.Route, $"{AnyHttpMethod} /{AnyPath}", scope) { Condition = mapping.Condition };
+            yield return route with
+            {
+                Scope = scope,
+            };
         }
     }
 

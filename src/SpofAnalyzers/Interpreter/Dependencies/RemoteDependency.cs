@@ -59,6 +59,9 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     /// <summary>The independent servers of which the client requires a majority. Empty for a client of one server.</summary>
     public IReadOnlyList<RemoteDependency> MajorityOf { get; init; } = [];
 
+    /// <summary>What a call that would be hard is instead, because a hedging handler tries other hosts; null if there is none.</summary>
+    public (CallDependencyStrength Strength, string Reason)? Hedging { get; init; }
+
     public bool IsBroker => Server.Kind == ServerKind.Broker;
 
     /// <summary>Returns true if both fail together, because they are the same or have the same address.</summary>

@@ -180,11 +180,6 @@ internal sealed class Library
     /// </summary>
     public string[] Services { get; init; } = [];
 
-    /// <summary>
-    /// Types and methods that resolve the services themselves, so that the application does not have to name them.
-    /// </summary>
-    public string[] ServiceConsumers { get; init; } = [];
-
     /// <summary>Simple names of other types whose members use the connection, such as a channel or a collection.</summary>
     public string[] DerivedClients { get; init; } = [];
 

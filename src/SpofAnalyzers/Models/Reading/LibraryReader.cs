@@ -146,7 +146,6 @@ internal static class LibraryReader
             Waits = fields.GetObjects("waits", ReadWait),
             Recoveries = fields.Get("recovery") is null ? null : fields.GetObjects("recovery", ReadRecovery),
             Services = ReadNames(fields, "services"),
-            ServiceConsumers = ReadNames(fields, "serviceConsumers"),
             DerivedClients = ReadNames(fields, "derivedClients"),
             ProductNames = ReadNames(fields, "productNames"),
             FunctionBindings = fields.GetObject("functionBindings", ReadFunctionBindings),

@@ -22,6 +22,8 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
         "All health check endpoints are mapped only in the Development environment, so production has none."
     );
 
+    public override RuleTraits Traits { get; } = new(Use: RequiredUse.Probe) { IncludedIn = RuleIds.FailingProbe };
+
     public override IReadOnlyList<string> CalledMethodNames { get; } = [.. HealthMappings.MethodNames, MapDefaultEndpointsName];
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];

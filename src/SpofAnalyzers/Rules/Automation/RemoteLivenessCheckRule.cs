@@ -19,6 +19,8 @@ internal sealed class RemoteLivenessCheckRule() : OperationRule(Rule)
         "A liveness endpoint that checks remote dependencies causes every instance to restart when one of them is down."
     );
 
+    public override RuleTraits Traits { get; } = new() { IncludedIn = RuleIds.DependentProbe };
+
     public override IReadOnlyList<string> CalledMethodNames => HealthMappings.MethodNames;
 
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.AspNetCore.Diagnostics.HealthChecks"];

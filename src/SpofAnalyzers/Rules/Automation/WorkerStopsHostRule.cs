@@ -23,6 +23,8 @@ internal sealed class WorkerStopsHostRule() : TypeRule(Rule)
 
     private static readonly string[] WebHostTypeNames = ["WebApplication", "IApplicationBuilder", "WebHost"];
 
+    public override RuleTraits Traits { get; } = new(Use: RequiredUse.Execution);
+
     public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService"];
 
     public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)

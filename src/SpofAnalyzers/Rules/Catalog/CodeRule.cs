@@ -7,6 +7,9 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
 {
     public DiagnosticDescriptor Descriptor { get; } = descriptor;
 
+    /// <summary>How a scan treats its findings. Of several classes with one rule ID, the first in the catalog declares them.</summary>
+    public virtual RuleTraits Traits => RuleTraits.Default;
+
     /// <summary>
     /// The simple names of assemblies. The rule runs only in a project that references one of them. If the list is empty, it
     /// always runs.
@@ -28,7 +31,7 @@ internal abstract class CodeRule(DiagnosticDescriptor descriptor)
     /// <param name="severity">The default severity. An individual finding can override it.</param>
     /// <param name="title">A short statement of the problem.</param>
     /// <param name="message">
-    /// The message format, which states the problem, consequence and action. See <see cref="DiagnosticMessageFormatter"/>.
+    /// The message format, which states the problem, consequence and action. See <see cref="RuleMessage"/>.
     /// </param>
     /// <param name="description">One sentence that explains why the problem matters.</param>
     /// <param name="isEnabledByDefault">False for an opt-in rule.</param>

@@ -67,4 +67,6 @@ internal static class RuleCatalog
         new RemoteLivenessCheckRule(),
         new WorkerStopsHostRule(),
     ];
+
+    public static RuleTraits GetTraits(string ruleId) => All.First(rule => rule.Descriptor.Id == ruleId).Traits;
 }

@@ -27,6 +27,9 @@ internal sealed record RuleFinding(
     /// </summary>
     public bool DependsOnDeployment { get; init; }
 
+    /// <summary>One of the <see cref="ClientIds"/> of its client; null if the finding is about none.</summary>
+    public string? ClientId { get; init; }
+
     /// <summary>The use that causes a finding at a constant, or null. <see cref="ReportedConstants"/> keeps one use of each.</summary>
     public Location? UseOfConstant { get; init; }
 
@@ -72,6 +75,15 @@ internal sealed record RuleFinding(
         this with
         {
             Properties = Properties.SetItem(property, value),
+        };
+
+    /// <summary>Returns a copy that is about a client.</summary>
+    /// <param name="name">Its name in messages; null if it has none.</param>
+    /// <param name="id">Its ID; null if that is its name.</param>
+    public RuleFinding WithClient(string? name, string? id = null) =>
+        WithProperty(FindingKeys.ClientName, name) with
+        {
+            ClientId = id ?? name,
         };
 
     /// <summary>Returns a copy with the given <see cref="Caveat"/>, or this finding if the caveat does not apply.</summary>
@@ -123,13 +135,13 @@ internal sealed record RuleFinding(
     }
 
     /// <summary>
-    /// Formats the message within <see cref="DiagnosticMessageFormatter.MaxLength"/> characters. Returns an empty string for a
+    /// Formats the message within <see cref="RuleMessage.MaxLength"/> characters. Returns an empty string for a
     /// finding about a connection that depends on the deployment, because the message arguments come from the deployment files.
     /// </summary>
-    public string FormatMessage() => DiagnosticMessageFormatter.Format(GetMessageFormat(), Arguments);
+    public string FormatMessage() => CreateMessage().Format();
 
-    /// <summary>Formats the problem and the consequence of the message, without a limit on their length.</summary>
-    public string FormatStatement() => DiagnosticMessageFormatter.FormatStatement(GetMessageFormat(), Arguments);
+    /// <summary>Returns the sentences of the message, without a limit on their length.</summary>
+    public RuleMessage CreateMessage() => RuleMessage.Create(GetMessageFormat(), Arguments);
 
     /// <summary>Returns a text that is equal for the same finding in different compilations.</summary>
     public string FormatKey() => $"{Rule.Id} {Severity} {Location.GetLineSpan()} {FormatMessage()}";

@@ -18,6 +18,8 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
 
     private const string Fix = "Use a DNS name and read it from configuration. You can then switch hosts without a new build.";
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.None, "fixed IP address", "use a DNS name");
+
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) => models.MethodNames;
 
     public override IEnumerable<string> GetModeledCreations(LibraryModels models) => models.TypeNames;

@@ -20,6 +20,9 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         "A hard-coded address cannot be switched to another instance, region or provider during an outage."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Client, RequiredUse.None, "hard-coded host", "configure the address");
+
     public override bool AppliesTo(FactContext context) =>
         context.Options.ApplicationKind is ApplicationKind.Server or ApplicationKind.Client;
 

@@ -21,6 +21,8 @@ internal sealed class CallWithoutTimeoutRule() : OperationRule(Rule)
         "Without a timeout, a dependency that hangs also blocks its callers."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.Call, "no timeout", "set a timeout");
+
     public override IReadOnlyList<string> AssignedMemberNames => ["Timeout", "MaxTimeout", CommandTimeoutMemberName];
 
     public override IReadOnlyList<string> CalledMethodNames => [CommandTimeoutMemberName, "SetCommandTimeout"];
@@ -139,7 +141,7 @@ internal sealed class CallWithoutTimeoutRule() : OperationRule(Rule)
                 return CreateFinding(assignment.Syntax.GetLocation(), FixText, $"Client '{client.Name}'", $" for '{call.Method}'")
                     .WithAdditionalLocations(call.Location)
                     .WithProperty(FindingKeys.DependencyKind, "http")
-                    .WithProperty(FindingKeys.ClientName, client.Name)
+                    .WithClient(client.Name, client.Id)
                     .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key);
             }
         }

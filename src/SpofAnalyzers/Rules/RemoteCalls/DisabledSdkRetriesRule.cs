@@ -40,7 +40,7 @@ internal sealed class DisabledSdkRetriesRule() : OperationRule(Rule)
 
         return CreateFinding(operation.Syntax.GetLocation(), FixText, sdk.Subject, sdk.Client)
             .WithProperty(FindingKeys.DependencyKind, "sdk")
-            .WithProperty(FindingKeys.ClientName, sdk.Client);
+            .WithClient(sdk.Client);
     }
 
     private static (string Subject, string Client, string RootNamespace)? DescribeRetriesDisabledByAssignment(

@@ -23,6 +23,8 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
         "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
     );
 
+    public override RuleTraits Traits { get; } = new(Use: RequiredUse.Call);
+
     public override IReadOnlyList<string> CalledMethodNames => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -68,9 +70,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                         is [var (_, tryStatement), ..] uncaught
                 )
                 {
-                    var names = DiagnosticMessageFormatter.ListNames(
-                        uncaught.Select(u => u.Failure.FirstExceptionName).Distinct()
-                    );
+                    var names = RuleMessage.ListNames(uncaught.Select(u => u.Failure.FirstExceptionName).Distinct());
                     var handler = tryStatement
                         .Tree.GetRoot(cancellationToken)
                         .FindToken(tryStatement.Start)
@@ -139,7 +139,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
             )
             .WithAdditionalLocations(call.Location)
             .WithProperty(FindingKeys.DependencyKind, "http")
-            .WithProperty(FindingKeys.ClientName, client.Name)
+            .WithClient(client.Name, client.Id)
             .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key)
             .WithProperty(FindingKeys.Host, destination.Host)
             .WithProperty(FindingKeys.VendorCategory, destination.Category);

@@ -20,6 +20,8 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
         "Only handlers inside the resilience handler run again for each attempt. Add service discovery after it, so that a retry can pick another instance. All instances share one circuit breaker, so under load use one address that skips failed instances."
     );
 
+    public override RuleTraits Traits { get; } = new(Use: RequiredUse.Call);
+
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.Extensions.ServiceDiscovery"];
 
     public override IReadOnlyList<string> CalledMethodNames => ResilienceCalls.MethodNames;
@@ -104,5 +106,5 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
         CreateFinding(handler.Call.GetNameLocation(), FixText, handler.MethodName, discoveryScopeText)
             .WithAdditionalLocations(discovery.Call.GetNameLocation())
             .WithProperty(FindingKeys.DependencyKind, "http")
-            .WithProperty(FindingKeys.ClientName, client?.Name);
+            .WithClient(client?.Name, client?.Id);
 }

@@ -38,7 +38,7 @@ internal sealed class SharedCircuitBreakerRule() : OperationRule(Rule)
                         is [var one, var other]
                 )
                 {
-                    return CreateFinding(client.Location, FixText, one, other).WithProperty(FindingKeys.ClientName, client.Name);
+                    return CreateFinding(client.Location, FixText, one, other).WithClient(client.Name, client.Id);
                 }
             }
         }

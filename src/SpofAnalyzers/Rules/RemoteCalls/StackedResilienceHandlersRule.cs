@@ -20,6 +20,8 @@ internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
         "Resilience handlers from one chain, from separate registrations and from the client defaults are all applied. Their retries multiply the load during an outage."
     );
 
+    public override RuleTraits Traits { get; } = new(Use: RequiredUse.Call);
+
     public override IReadOnlyList<string> TriggerAssemblies => ResilienceCalls.AssemblyNames;
 
     public override IReadOnlyList<string> CalledMethodNames => ResilienceCalls.MethodNames;
@@ -107,7 +109,7 @@ internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
             )
             .WithAdditionalLocations(outer.Call.GetNameLocation())
             .WithProperty(FindingKeys.DependencyKind, "http")
-            .WithProperty(FindingKeys.ClientName, clientName);
+            .WithClient(clientName);
     }
 
     /// <summary>Returns the handlers that are certain to wrap the specified handler.</summary>

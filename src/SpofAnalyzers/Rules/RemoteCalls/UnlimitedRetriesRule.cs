@@ -218,6 +218,6 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
                 : reportedOperation.Syntax.GetLocation();
         return CreateFinding(location, FixText, subject)
             .WithHostCaveat("no request is known to use the policy", !usage.IsUseFound)
-            .WithProperty(FindingKeys.ClientName, usage.ClientName);
+            .WithClient(usage.ClientName);
     }
 }

@@ -34,6 +34,8 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         "Services restart and third parties have outages. Without retries or a fallback, each one fails the calls of your service."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.FailingCall, "no retries", "add retries");
+
     /// <summary>
     /// Analyzes only the clients that have <see cref="ClientFact.IsAnalyzedByRules"/> set. The other clients get no diagnostic, but
     /// the <c>spof</c> tool still includes them in its model of the system, together with how certain their detection is.
@@ -330,7 +332,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )
             .WithProperty(FindingKeys.DependencyKind, dependencyKind)
-            .WithProperty(FindingKeys.ClientName, client.Name)
+            .WithClient(client.Name, client.Id)
             .WithProperty(FindingKeys.ClientClass, GetImplementationName(client))
             .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
             .WithProperty(FindingKeys.IsRegisteredByLibrary, client.ExternalRegistration is null ? null : "true")

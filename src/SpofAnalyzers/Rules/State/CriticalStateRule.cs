@@ -23,6 +23,9 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Memory, RequiredUse.Execution, "state in memory", "use a shared store");
+
     /// <summary>Returns the write and the read that make memory critical, or null if it can be lost without harm.</summary>
     public static StateEvidence? FindEvidence(
         INamedTypeSymbol owner,

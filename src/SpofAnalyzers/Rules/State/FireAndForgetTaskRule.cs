@@ -42,7 +42,8 @@ internal sealed class FireAndForgetTaskRule() : OperationRule(InMemoryQueueRule.
                 "Task.Run",
                 "processes request data after the response"
             )
-            .WithProperty(FindingKeys.DependencyKind, "inProcessState");
+            .WithProperty(FindingKeys.DependencyKind, "inProcessState")
+            .WithProperty(FindingKeys.WorksOnEachInstance, "true");
     }
 
     private static bool IsInHandler(IOperation call) =>

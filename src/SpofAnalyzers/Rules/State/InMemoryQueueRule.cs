@@ -16,8 +16,12 @@ internal sealed class InMemoryQueueRule() : InProcessStateRule(Rule)
         "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.Execution, "state in memory", "use a shared store");
+
     protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken) =>
         fact.IsPendingWork
             ? CreateStateFinding(fact, FixText, $"queues work of {fact.Writer} in memory for {fact.Reader}")
+                .WithProperty(FindingKeys.WorksOnEachInstance, "true")
             : null;
 }

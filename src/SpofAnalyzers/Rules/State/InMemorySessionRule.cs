@@ -20,6 +20,9 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         "Sessions are stored in the registered IDistributedCache. MVC and Razor Pages register an in-memory implementation by default, which replicas do not share."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.Execution, "local sessions", "use a shared cache") { Content = "the in-memory cache" };
+
     public override IReadOnlyList<string> CalledMethodNames => ["AddSession", "AddDistributedMemoryCache"];
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
@@ -73,7 +76,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
                 .WithHostCaveat("no session is known to use the cache");
             return !callsMissingPackage && CacheRegistrationAnalysis.HoldsOnlyCopyOfData(context, cancellationToken)
                 ? cacheFinding.WithMultiReplicaImpact("each has different data")
-                : cacheFinding;
+                : cacheFinding.WithProperty(FindingKeys.WorksOnEachInstance, "true");
         }
 
         // A memory cache in a branch is reported there.
@@ -94,7 +97,9 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
                 CacheRegistrationAnalysis.HasCustomCacheInHost(context, cancellationToken)
             )
             .WithProtection(optionalCache);
-        return finding.Caveat is null ? finding.WithMultiReplicaImpact("each has different sessions") : finding;
+        return finding.Caveat is null
+            ? finding.WithMultiReplicaImpact("each has different sessions")
+            : finding.WithProperty(FindingKeys.WorksOnEachInstance, "true");
     }
 
     private RuleFinding CreateConditionalCacheFinding(IInvocationOperation call, bool hasSession)

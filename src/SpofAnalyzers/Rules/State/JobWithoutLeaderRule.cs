@@ -62,6 +62,8 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         "WaitToRead",
         "Subscribe",
     ];
+    public override RuleTraits Traits { get; } = new(RuleSubject.Timer, RequiredUse.Execution);
+
     public override IReadOnlyList<string> BaseTypeNames => ["BackgroundService", "IHostedService"];
 
     public override bool IsEnabledForMultipleReplicas => true;

@@ -99,6 +99,9 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         "AddDefaultTokenProviders",
     ];
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.Execution, "local keys", "share the keys") { Content = "the Data Protection keys" };
+
     public override IReadOnlyList<string> CalledMethodNames =>
         [
             .. CookieIssuingMethods.Select(i => i.Name),

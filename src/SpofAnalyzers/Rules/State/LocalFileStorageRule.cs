@@ -40,6 +40,9 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
         "IFormFile",
     ];
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Files, RequiredUse.Execution, "local files", "use shared storage") { Content = "the local files" };
+
     public override IReadOnlyList<string> CalledMethodNames =>
         [
             "WriteAllText",

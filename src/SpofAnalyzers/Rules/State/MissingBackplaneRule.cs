@@ -31,6 +31,9 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
         "AddSignalRCore",
     };
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.Execution, "no backplane", "add a backplane") { Content = "the SignalR messages" };
+
     public override IReadOnlyList<string> CalledMethodNames =>
         ["AddSignalR", "AddServerSideBlazor", "AddInteractiveServerComponents"];
 
@@ -64,8 +67,10 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
         var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
             .WithProperty(FindingKeys.DependencyKind, "inProcessState");
         return isHub
-            ? finding.WithMultiReplicaImpact("clients miss messages")
-            : finding.WithCaveat("a user can reload the page on another replica");
+            ? finding.WithMultiReplicaImpact("clients miss messages").WithProperty(FindingKeys.HoldsConnections, "true")
+            : finding
+                .WithCaveat("a user can reload the page on another replica")
+                .WithProperty(FindingKeys.WorksOnEachInstance, "true");
     }
 
     private static bool MayHaveBackplane(FactContext context, CancellationToken cancellationToken)

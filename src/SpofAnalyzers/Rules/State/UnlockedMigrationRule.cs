@@ -14,6 +14,9 @@ internal sealed class UnlockedMigrationRule() : OperationRule(Rule)
         isEnabledByDefault: false
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Migration, RequiredUse.Execution) { Content = "the database setup" };
+
     public override IReadOnlyList<string> CalledMethodNames =>
         [.. DatabaseMigrations.Methods, .. DatabaseMigrations.SeedingMethods];
 

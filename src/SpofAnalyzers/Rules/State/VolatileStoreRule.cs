@@ -59,6 +59,12 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
 
     public static VolatileStoreRule LibraryState { get; } = new(VolatileStoreKind.State, InProcessState, LibraryStateRule);
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.Execution, "state in memory", "use a shared store")
+        {
+            Content = kind == VolatileStoreKind.Transport ? "the in-memory transport" : null,
+        };
+
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
         models.GetStoreTriggerNames(kind, CodePatternKind.Method);
 
@@ -127,7 +133,8 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
 
         RuleFinding Create(string text)
         {
-            var created = CreateFinding(location, store.Fix, text);
+            var created = CreateFinding(location, store.Fix, text)
+                .WithProperty(FindingKeys.RunsJobs, kind == VolatileStoreKind.Jobs ? "true" : null);
             return dependencyKind is null ? created : created.WithProperty(FindingKeys.DependencyKind, dependencyKind);
         }
     }

@@ -16,6 +16,8 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
         "Conflicting failover settings are detected only at run time, where they break the connection or its failover."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, Cause: "conflicting settings");
+
     public override IReadOnlyList<string> CalledMethodNames =>
         [
             "UseSqlServer",
@@ -85,6 +87,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
                 ? [.. fact.Options, .. context.GetOrCreate(c => new DatabaseUsageSummary(c, cancellationToken)).Options]
                 : fact.Options;
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionCheck.FailoverConflict,
             GetDriver(operation, fact),
             fact.Name,
             fact.Address,
@@ -93,7 +96,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
         );
         return ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
-            ?.WithProperty(FindingKeys.ClientName, fact.Name);
+            ?.WithClient(fact.Name, fact.Id);
     }
 
     private static bool MayBuilderOverrideSettings(ConnectionFact fact, FactContext context, CancellationToken cancellationToken)

@@ -24,12 +24,13 @@ internal static class ConnectionStringRuleEvaluator
     }
 
     public static ConnectionUse CreateConnectionUse(
+        ConnectionCheck check,
         ConnectionDriver driver,
         string name,
         AddressFact address,
         IReadOnlyCollection<string> options,
         FactContext context
-    ) => new(driver, name, address.Key, options, ConnectionValues.GetExemptHosts(context));
+    ) => new(check, driver, name, address.Key, options, ConnectionValues.GetExemptHosts(context));
 
     /// <summary>
     /// Returns the most severe finding for the values that the address has in code or settings files. Every settings file with the
@@ -50,7 +51,7 @@ internal static class ConnectionStringRuleEvaluator
         var finding = CreateBaseFinding(rule, location, use, address);
         var results = ConnectionValues
             .GetKnownConnectionStrings(address, context)
-            .Select(v => (v.Text, v.Source, Issue: use.Analyze(rule.Id, v.Text, location: null)))
+            .Select(v => (v.Text, v.Source, Issue: use.Analyze(v.Text, location: null)))
             .Where(v => v.Issue is not null)
             .OrderByDescending(v => v.Issue!.Caveat is null)
             .ToArray();
@@ -64,8 +65,8 @@ internal static class ConnectionStringRuleEvaluator
         var issue = worst.Issue!;
         if (affectedValues.Length > 0)
         {
-            var sourceNames = DiagnosticMessageFormatter.ListNames(affectedValues.Select(ConnectionValues.DescribeSource));
-            issue = use.Analyze(rule.Id, worst.Text, sourceNames)!;
+            var sourceNames = RuleMessage.ListNames(affectedValues.Select(ConnectionValues.DescribeSource));
+            issue = use.Analyze(worst.Text, sourceNames)!;
         }
 
         var valueLocations = affectedValues.Select(v => v.Location).DefaultIfEmpty(address.Location);

@@ -60,7 +60,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             )
             .WithProperty(FindingKeys.IsAdoNet, "true")
             .WithProperty(FindingKeys.DependencyKind, "database")
-            .WithProperty(FindingKeys.ClientName, fact.Name)
+            .WithClient(fact.Name, fact.Id)
             .WithProperty(FindingKeys.ConfigurationKey, fact.Address.Key);
 
         var isLocal =
@@ -93,12 +93,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
     {
         var fact =
             operation is IInvalidOperation && UnboundNameMatcher.CreateIfEnabled(context, cancellationToken) is { } names
-                ? new UnboundConnectionMatcher(
-                    names,
-                    new(context, [], cancellationToken),
-                    context,
-                    cancellationToken
-                ).TryCreateFact(operation.Syntax)
+                ? new UnboundConnectionMatcher(names, context, cancellationToken).TryCreateFact(operation.Syntax)
                 : ConnectionExtractor.TryCreateFact(operation, context, cancellationToken);
         return fact is { Server.Kind: ServerKind.Database, Library: not null } ? fact : null;
     }

@@ -28,6 +28,8 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
         "MySql.Data",
     ];
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, Cause: "one address");
+
     public override IReadOnlyList<string> TriggerAssemblies => DriverAssemblyNames;
 
     public override IEnumerable<RuleFinding> AnalyzeFacts(
@@ -87,6 +89,7 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
     private static RuleFinding? AnalyzeConnectionString(ConnectionFact fact, FactContext context)
     {
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionCheck.SingleRelationalHost,
             ConnectionStringRuleEvaluator.GetDefaultDriver(fact.Server),
             fact.Name,
             fact.Address,
@@ -95,7 +98,7 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
         );
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
-            ?.WithProperty(FindingKeys.ClientName, fact.Name);
+            ?.WithClient(fact.Name, fact.Id);
         var sourceLocations = new[] { fact.ExternalRegistrationLocation, fact.Address.Location }
             .OfType<Location>()
             .Where(l => l.IsInSource && l != fact.Location);

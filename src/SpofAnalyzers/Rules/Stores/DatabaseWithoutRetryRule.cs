@@ -45,6 +45,8 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// <summary>The methods that register a context and select its provider.</summary>
     public static string[] ContextRegistrationNames { get; } = ["AddSqlServer", "AddNpgsql"];
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.FailingCall, "no retries", "add retries");
+
     public override IReadOnlyList<string> CalledMethodNames => ContextRegistrationNames;
 
     /// <summary>Returns the providers that have <c>EnableRetryOnFailure</c> and do not retry by default.</summary>
@@ -71,7 +73,9 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = operation is IInvocationOperation call
             ? AnalyzeCall(call, contextName, context, cancellationToken)
             : AnalyzeUnboundCall(operation, contextName, context, cancellationToken);
-        return finding?.WithProperty(FindingKeys.DependencyKind, "database").WithProperty(FindingKeys.ClientName, contextName);
+        return finding
+            ?.WithProperty(FindingKeys.DependencyKind, "database")
+            .WithClient(contextName, contextName ?? ClientIds.FromLocation(operation.GetNameLocation()));
     }
 
     private static bool MayEnableRetriesGlobally(FactContext context, CancellationToken cancellationToken)

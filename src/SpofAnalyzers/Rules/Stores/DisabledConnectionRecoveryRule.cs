@@ -34,6 +34,8 @@ internal sealed class DisabledConnectionRecoveryRule() : OperationRule(Rule)
         "Without connection recovery, a short broker outage lasts until the client's process restarts."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.None, "slow recovery", "make it reconnect");
+
     public override IReadOnlyList<string> AssignedMemberNames =>
         ["AutomaticRecoveryEnabled", "TopologyRecoveryEnabled", "MaxReconnectRetry"];
 

@@ -18,6 +18,12 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
         "An in-memory database exists only as long as its process."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.None, "in-memory database", "use a database server")
+        {
+            Content = "the in-memory database",
+        };
+
     public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite"];
 
     public override IEnumerable<string> GetModeledCalls(LibraryModels models) =>
@@ -53,7 +59,7 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
         var name = ConnectionNames.FindDbContextType(operation, context)?.Name;
         return CreateFinding(operation.GetNameLocation(), FixText, name ?? "The DbContext")
             .WithProperty(FindingKeys.DependencyKind, "database")
-            .WithProperty(FindingKeys.ClientName, name);
+            .WithClient(name);
     }
 
     /// <summary>

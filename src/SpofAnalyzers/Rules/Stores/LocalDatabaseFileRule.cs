@@ -18,6 +18,9 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
 
     internal static readonly string[] EmbeddedClientTypeNames = ["SqliteConnection", "LiteDatabase"];
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.State, RequiredUse.None, "database file", "use a database server") { Content = "the database file" };
+
     public override IReadOnlyList<string> CalledMethodNames => ["UseSqlite", "AddSqlite", "UseSqlServer", "AddSqlServer"];
 
     public override IReadOnlyList<string> CreatedTypeNames => ["SqliteConnection", "LiteDatabase", "SqlConnection"];
@@ -49,7 +52,14 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         var name = contextType?.Name ?? ConnectionNames.GetDisplayName(operation, Server.SqlServer, address);
         var driver = isEmbedded ? ConnectionDriver.Embedded : ConnectionDriver.SqlClient;
         var displayName = name == Server.SqlServer.Name ? "The service" : name;
-        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(driver, displayName, address, [], context);
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionCheck.LocalFile,
+            driver,
+            displayName,
+            address,
+            [],
+            context
+        );
         var finding = ConnectionStringRuleEvaluator.Evaluate(Rule, operation.GetNameLocation(), use, address, context);
         if (isAlternative)
         {
@@ -73,7 +83,7 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
             .ToList();
         // An empty path means that the file is not known.
         var path = files is [{ } only] ? only : "";
-        return finding?.WithProperty(FindingKeys.ClientName, name).WithMultiReplicaImpact("each has its own database file", path);
+        return finding?.WithClient(name).WithMultiReplicaImpact("each has its own database file", path);
     }
 
     private RuleFinding CreateEmbeddedFinding(IOperation operation, string displayName, AddressFact address) =>

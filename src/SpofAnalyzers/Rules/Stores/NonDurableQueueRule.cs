@@ -63,7 +63,8 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
             .WithProperty(FindingKeys.DependencyKind, "queue")
             .WithProperty(FindingKeys.Destination, queue)
             .WithProperty("server", Server.RabbitMq.Name)
-            .WithProperty(FindingKeys.QueueType, isExplicitlyClassic || isTransient ? "classic" : null);
+            .WithProperty(FindingKeys.QueueType, isExplicitlyClassic || isTransient ? "classic" : null)
+            .WithProperty(FindingKeys.HasDefaultQueueType, isExplicitlyClassic || isTransient ? null : "true");
         return isTransient ? finding : finding.WithCaveat("the messages survive a restart of the broker");
     }
 

@@ -17,6 +17,9 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         "By default, connecting throws if Redis is unavailable, which makes Redis a startup dependency of the service."
     );
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Client, RequiredUse.Startup, "aborts on connect", "abortConnect=false");
+
     public override IReadOnlyList<string> TriggerAssemblies => ["StackExchange.Redis"];
 
     public override IReadOnlyList<string> CalledMethodNames => ["Connect", "ConnectAsync"];
@@ -50,6 +53,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         }
 
         var use = new ConnectionUse(
+            ConnectionCheck.AbortOnConnect,
             ConnectionDriver.Other,
             consequence,
             fact.Address.Key,
@@ -59,7 +63,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, fact.Location, use, fact.Address, context)
             ?.WithProperty(FindingKeys.DependencyKind, "cache")
-            .WithProperty(FindingKeys.ClientName, fact.Name);
+            .WithClient(fact.Name, fact.Id);
         if (
             finding is { DependsOnDeployment: true }
             && FindIssueInDevelopmentSettings(fact.Address.Key!, use, context) is { } issue
@@ -85,11 +89,11 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
     {
         // A deployment replaces the host in a development setting, but usually keeps its options.
         var values = context.Configuration.GetLoopbackValues(key).ToList();
-        if (values.Count == 0 || values.Exists(value => use.Analyze(Rule.Id, value, location: null) is null))
+        if (values.Count == 0 || values.Exists(value => use.Analyze(value, location: null) is null))
         {
             return null;
         }
 
-        return use.Analyze(Rule.Id, values[0], location: null);
+        return use.Analyze(values[0], location: null);
     }
 }

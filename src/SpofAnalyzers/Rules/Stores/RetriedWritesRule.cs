@@ -46,7 +46,7 @@ internal sealed class RetriedWritesRule() : OperationRule(TransactionOutsideRetr
                 )
                 .WithAdditionalLocations(harm.Write.Syntax.GetLocation())
                 .WithProperty(FindingKeys.DependencyKind, "database")
-                .WithProperty(FindingKeys.ClientName, registration.ContextType.Name);
+                .WithClient(registration.ContextType.Name);
         return findings.FirstOrDefault();
     }
 }

@@ -15,6 +15,8 @@ internal abstract class SingleEndpointRule() : OperationRule(Rule)
         "A client that is configured with one server depends on it to connect, even if the cluster has other servers."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, Cause: "one address");
+
     /// <summary>Gets the value of the <c>dependencyKind</c> property of the findings.</summary>
     protected abstract string DependencyKind { get; }
 

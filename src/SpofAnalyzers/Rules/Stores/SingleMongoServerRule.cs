@@ -16,6 +16,8 @@ internal sealed class SingleMongoServerRule() : OperationRule(Rule)
         "A client that is bound to one server does not follow a replica set election."
     );
 
+    public override RuleTraits Traits { get; } = new(RuleSubject.Client, Cause: "one address");
+
     public override IReadOnlyList<string> TriggerAssemblies => ["MongoDB.Driver", "MongoDB.Driver.Core"];
 
     public override IReadOnlyList<string> CreatedTypeNames => ["MongoClient"];
@@ -55,6 +57,7 @@ internal sealed class SingleMongoServerRule() : OperationRule(Rule)
         }
 
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionCheck.SingleMongoHost,
             ConnectionDriver.Other,
             name: "",
             address,

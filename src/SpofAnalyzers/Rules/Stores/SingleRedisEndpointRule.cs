@@ -37,13 +37,20 @@ internal sealed class SingleRedisEndpointRule : SingleEndpointRule
             fact.Address.Key is null
             && addressLocation.SourceTree == operation.Syntax.SyntaxTree
             && !operation.Syntax.Span.Contains(addressLocation.SourceSpan);
-        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(ConnectionDriver.Other, fact.Name, fact.Address, [], context);
+        var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
+            ConnectionCheck.SingleRedisHost,
+            ConnectionDriver.Other,
+            fact.Name,
+            fact.Address,
+            [],
+            context
+        );
         var location = isOutsideCall ? addressLocation : fact.Location;
         var address = isOutsideCall ? fact.Address with { Location = fact.Location } : fact.Address;
         var finding = ConnectionStringRuleEvaluator
             .Evaluate(Rule, location, use, address, context)
             ?.WithProperty(FindingKeys.DependencyKind, DependencyKind)
-            .WithProperty(FindingKeys.ClientName, fact.Name);
+            .WithClient(fact.Name, fact.Id);
         return AddCaveatIfHardCoded(finding);
     }
 }

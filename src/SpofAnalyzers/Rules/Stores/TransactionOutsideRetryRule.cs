@@ -135,7 +135,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
             )
             .WithAdditionalLocations([.. registrations.Select(registration => registration.Call.Syntax.GetLocation())])
             .WithProperty(FindingKeys.DependencyKind, "database")
-            .WithProperty(FindingKeys.ClientName, name)
+            .WithClient(name)
             .WithProperty(RejectedPropertyKey, "true");
     }
 }

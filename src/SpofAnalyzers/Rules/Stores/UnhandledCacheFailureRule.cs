@@ -23,6 +23,9 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
     private static readonly string[] CacheInterfaceNames = [DistributedCaches.InterfaceName, "IDatabase", "IDatabaseAsync"];
     private static readonly string[] CacheWriteVerbs = ["Set", "StringSet", "HashSet"];
 
+    public override RuleTraits Traits { get; } =
+        new(RuleSubject.Client, RequiredUse.None, "no fallback", "treat errors as a miss");
+
     public override IReadOnlyList<string> TriggerAssemblies =>
         ["StackExchange.Redis", "Microsoft.Extensions.Caching.StackExchangeRedis", "Microsoft.Extensions.Caching.SqlServer"];
 

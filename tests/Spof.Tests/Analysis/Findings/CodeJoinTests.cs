@@ -21,18 +21,10 @@ public sealed class CodeJoinTests
     public void A_client_without_resilience_is_merged_into_the_finding_of_its_third_party()
     {
         var system = CreatePaymentSystem();
-        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "code:Payments/PaymentClient", "pay.example.com"));
+        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "host:pay.example.com", "pay.example.com"));
         var finding = Assert.Single(system.Analyze().Findings);
         Assert.Equal("SPOF7001", finding.RuleId);
         Assert.Equal(CallSite, finding.Chain.Where(e => e.Layer == EvidenceLayer.Code).ElementAt(1));
-    }
-
-    [Fact]
-    public void A_code_finding_is_also_matched_by_its_node()
-    {
-        var system = CreatePaymentSystem();
-        system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "host:pay.example.com", null));
-        Assert.Equal("SPOF7001", Assert.Single(system.Analyze().Findings).RuleId);
     }
 
     [Fact]
@@ -192,5 +184,13 @@ public sealed class CodeJoinTests
             "code:Payments",
             [CallSite],
             host is null ? ThirdPartyProperties : ThirdPartyProperties.Add("host", host)
-        );
+        )
+        {
+            Rule = rule switch
+            {
+                "SPOF3001" => new(RuleSubject.Client, RequiredUse.FailingCall),
+                "SPOF4001" => new(RuleSubject.Memory, RequiredUse.Execution),
+                _ => RuleTraits.Default,
+            },
+        };
 }

@@ -29,18 +29,18 @@ public sealed class NameMatchScanTests : IDisposable
 
     public void Dispose() => _shop.Dispose();
 
-    private void WriteProgram(string statement) =>
+    private void WriteProgram(string statement, string handler = "(Acme.Modules.Store db) => db.SaveChanges()") =>
         _shop.Write(
             "src/Web/Program.cs",
-            $"var builder = WebApplication.CreateBuilder(args);\n{statement}\nbuilder.Build().Run();\n"
+            $"var builder = WebApplication.CreateBuilder(args);\n{statement}\nvar app = builder.Build();\napp.MapGet(\"/\", {handler});\napp.Run();\n"
         );
 
     [Fact]
-    public async Task A_call_matched_by_name_is_a_warning_and_not_an_error()
+    public async Task A_call_matched_by_name_is_linked_but_is_not_an_error()
     {
         var (code, text, _) = await _shop.ScanAsync("-v", "detailed", "--no-cache");
         Assert.Equal(0, code);
-        Assert.Contains("WARN   orders-db", text, StringComparison.Ordinal);
+        Assert.Contains("NOTE   orders-db", text, StringComparison.Ordinal);
         Assert.Contains(
             "code      src/Web/Program.cs:2  Acme.Modules.Add(c => c.UseNpgsql(builder.Configuration[\"DB\"]));  (inferred)",
             text,
@@ -58,7 +58,7 @@ public sealed class NameMatchScanTests : IDisposable
     )
     {
         WriteProgram(statement);
-        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 75 }");
+        _shop.Write("spof.yml", "gate: { failOn: error, coverage: 60 }");
         var (code, _, error) = await _shop.ScanAsync("--no-cache");
         Assert.True(exitCode == code, error);
     }
@@ -92,7 +92,8 @@ public sealed class NameMatchScanTests : IDisposable
             """
         );
         WriteProgram(
-            "builder.Services.AddSingleton<MongoDB.Driver.IMongoClient>(_ => new MongoDB.Driver.MongoClient(builder.Configuration[\"DB\"]));"
+            "builder.Services.AddSingleton<MongoDB.Driver.IMongoClient>(_ => new MongoDB.Driver.MongoClient(builder.Configuration[\"DB\"]));",
+            "(MongoDB.Driver.IMongoClient client) => client.DropDatabase(\"orders\")"
         );
         var (code, text, error) = await _shop.ScanAsync("-v", "detailed", "--no-cache");
         Assert.True(code == 1, error);

@@ -44,9 +44,7 @@ public sealed class ClientUseTests
             .Where(s => s.Events.Any(e => e.NodeId == "host:api.stripe.com"))
             .ToArray();
         Assert.All(sets, s => Assert.Equal(OutageCertainty.Possible, s.Verdict));
-        Assert.Contains(sets, s =>
-            s.Unknowns.Any(u => u.Reason == "'stripe' is registered, but the analyzed code never uses it")
-        );
+        Assert.Contains(sets, s => s.Unknowns.Any(u => u.Reason == CodeDependency.UnreachedReason));
     }
 
     [Fact]

@@ -54,7 +54,7 @@ public sealed partial class StoredShapeTests
     private static (string Version, IEnumerable<string> Lines) Describe(string format) =>
         format switch
         {
-            "baseline" => ($"{StoredFormat.Baseline.CurrentVersion}", DescribeModel<BaselineDocument>()),
+            "baseline" => ($"{StoredFormat.Baseline.CurrentVersion.Major}", DescribeModel<BaselineDocument>()),
             "result" => (SpofJson.SchemaVersion, DescribeModel<SpofDocument>()),
             "fragment" => (
                 $"{FragmentHeader.CurrentFormatVersion}",

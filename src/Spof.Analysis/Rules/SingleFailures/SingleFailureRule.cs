@@ -177,6 +177,8 @@ internal sealed class SingleFailureRule : ISystemRule
         var finding = new FindingDraft
         {
             RuleId = failure.RuleId,
+            Rule = new(RuleSubject.Failure, Cause: failure.RuleId == RuleIds.ManualFailover ? "manual failover" : null),
+            EquivalentChecks = GetEquivalentChecks(failure.RuleId),
             Severity = severity with { Mitigation = failure.Mitigation },
             Message = failure.Message,
             NodeId = failure.NodeId,
@@ -263,6 +265,20 @@ internal sealed class SingleFailureRule : ISystemRule
             RuleIds.SingleZone => EditKind.SpreadOverZones,
             RuleIds.ManualFailover => EditKind.EnableFailover,
             _ => null,
+        };
+
+    private static ImmutableArray<string> GetEquivalentChecks(string ruleId) =>
+        ruleId switch
+        {
+            RuleIds.SinglePointOfFailure => ["kube-linter:minimum-three-replicas", "kube-score:deployment-replicas"],
+            RuleIds.SingleHost =>
+            [
+                "kube-linter:no-anti-affinity",
+                "kube-score:deployment-has-host-podantiaffinity",
+                "kube-score:statefulset-has-host-podantiaffinity",
+            ],
+            RuleIds.SingleZone => ["kube-score:pod-topology-spread-constraints"],
+            _ => [],
         };
 
     /// <summary>Adds the services that stay up, at least in part, but cannot restart, and the fix for them.</summary>

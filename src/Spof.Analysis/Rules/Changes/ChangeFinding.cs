@@ -51,6 +51,7 @@ internal sealed record ChangeFinding(
             new Finding
             {
                 RuleId = RuleId,
+                Rule = new(RuleSubject.Change),
                 Level = level.Level,
                 LevelReasons = level.Reasons,
                 Message = Messages.Shorten($"{Problem} {Remedy.FromText(Fix).GetAction()}"),

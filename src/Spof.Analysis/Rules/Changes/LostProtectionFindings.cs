@@ -17,7 +17,7 @@ internal sealed class LostProtectionFindings(
     private const string Fix = "Restore it, or accept the risk.";
 
     private readonly ProjectReferenceGraph _references = new(diff.System.Projects);
-    private readonly CodeWitnesses _witnesses = new(diff.System);
+    private readonly UseIndex _uses = new(diff.System);
 
     /// <summary>Returns an error for each loss that causes a new warning, and a warning for the other lost retries.</summary>
     public IEnumerable<ChangeFinding> FindAll()
@@ -65,21 +65,17 @@ internal sealed class LostProtectionFindings(
         if (
             diff.System.CodeFindings.FirstOrDefault(code => (code.RuleId, code.NodeId) == (finding.RuleId, finding.NodeId))
                 is not { } cause
-            || _witnesses.Find(cause)?.Usage == CodeUsage.Unreached
+            || _uses.Find(cause)?.Usage == CodeUsage.Unreached
         )
         {
             return null;
         }
 
-        return finding.RuleId switch
+        return finding switch
         {
-            RuleIds.DatabaseWithoutRetry or RuleIds.UnprotectedClient when HasLostRetries(cause) => DescribeLostRetries(
-                finding.NodeName
-            ),
-            RuleIds.InMemorySession
-            or RuleIds.InMemoryLibraryState
-            or RuleIds.LocalDataProtectionKeys
-            or RuleIds.MissingBackplane when finding.Level == FindingLevel.Warning && FindScalableProgram(cause) is { } program =>
+            { Rule.Use: RequiredUse.FailingCall } when HasLostRetries(cause) => DescribeLostRetries(finding.NodeName),
+            { Rule.Subject: RuleSubject.State, Level: FindingLevel.Warning, Properties.WorksOnEachInstance: false }
+                when FindScalableProgram(cause) is { } program =>
                 $"The instances of {program.AssemblyName} can no longer replace each other ({finding.RuleId}).",
             _ => null,
         };
@@ -88,9 +84,7 @@ internal sealed class LostProtectionFindings(
     private bool HasLostRetries(CodeFinding finding) =>
         diff
             .System.Projects.SelectMany(project => project.Dependencies)
-            .Where(client =>
-                client.Id == finding.NodeId || client.Evidence.Any(step => step.At == finding.Evidence.FirstOrDefault()?.At)
-            )
+            .Where(client => client.ClientIds.Contains(finding.ClientId!))
             .Any(client => client.Resilience?.HasRetry != true && diff.Baseline.RetryingClients.Contains(client.Id));
 
     /// <summary>

@@ -1,0 +1,59 @@
+using Spof.Libraries;
+
+namespace Spof.Analysis.Uses;
+
+/// <summary>Represents one client in one program, with the settings of a deployment.</summary>
+/// <param name="Program">The program, with the dependencies of its libraries.</param>
+/// <param name="Dependencies">One dependency for each address of the client.</param>
+/// <param name="Calls">The calls of all entry points.</param>
+/// <param name="IsKnown">False if the call graph does not contain the client, so that its calls are unknown.</param>
+internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Dependencies, List<EntryCall> Calls, bool IsKnown)
+{
+    /// <summary>True if <c>spof.yml</c> removes one of its dependencies, or makes it soft.</summary>
+    public bool IsDenied => Dependencies.Exists(dependency => Program.DeniedDependencies.Contains(dependency.Id));
+
+    /// <summary>True if only startup code and health checks call it.</summary>
+    public bool HasNoWork => Calls.TrueForAll(call => call.Entry.Kind is EntryKind.Startup or EntryKind.Health);
+
+    /// <summary>The number of entry points that may require it, and the number of all.</summary>
+    public (int Requiring, int Total) EntryCount =>
+        (
+            Calls.Where(call => call.Need.Level > DependencyStrength.Soft).DistinctBy(call => call.Entry.Name).Count(),
+            Program.Entries.Length
+        );
+
+    /// <summary>Returns true if a failure ends a request, or work that nothing repeats.</summary>
+    public static bool IsWork(EntryCall call) =>
+        call.Entry is { IsRepeated: false, Kind: not (EntryKind.Startup or EntryKind.Health) };
+
+    /// <summary>Returns what fails without each address. <c>spof routes</c> lists the same entry points for that address.</summary>
+    public IEnumerable<FailingCalls> FindFailingCalls() =>
+        from call in Calls
+        where call.Need is { Level: DependencyStrength.Hard, When: null } && (IsWork(call) || call.Need.EndsProcess)
+        join dependency in Dependencies on call.Need.Dependency equals dependency.Id
+        group call by dependency.GetAddressName() into calls
+        let example = calls.MinBy(call =>
+            (call.Entry.Name.Contains(Shared.Redaction.Mask), call.Entry.Kind, call.Need.Chain.Length)
+        )
+        let path = new FailingCallPath(example.Entry.Name, calls.DistinctBy(call => call.Entry.Name).Count(), example.Need.Chain)
+        select new FailingCalls(calls.Key, example.Need.Dependency, path);
+
+    /// <summary>Returns true for a client that only startup code calls, as for migrations, while the work uses another database.</summary>
+    public bool IsOnlyForStartup()
+    {
+        var databaseIds = Program
+            .Dependencies.Where(client => Server.FindByName(client.Technology)?.Kind == ServerKind.Database)
+            .Select(client => client.Id)
+            .ToHashSet();
+        var work = Program.Entries.Where(entry => entry.Kind is not (EntryKind.Startup or EntryKind.Health));
+        return HasNoWork
+            && !Calls.Exists(call => call.Need.IsLibraryUse)
+            && work.SelectMany(entry => entry.Needs).Any(need => databaseIds.Contains(need.Dependency));
+    }
+}
+
+/// <summary>Represents the entry points of a program that fail without one address of a client.</summary>
+/// <param name="Address">The setting or host.</param>
+/// <param name="DependencyId">The ID of the dependency that has the address.</param>
+/// <param name="Path">One of the entry points, and their number.</param>
+internal sealed record FailingCalls(string Address, string DependencyId, FailingCallPath Path);
