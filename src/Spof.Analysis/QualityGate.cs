@@ -27,7 +27,7 @@ public static class QualityGate
     )
     {
         var result = Decide(assessment, failOn, strict, enforceSlos, requestedProject);
-        var questionCount = assessment.FailureModes.QuestionCount;
+        var questionCount = Ranking.QuestionFinder.FindOpen(assessment).Length;
         return questionCount == 0 || result.Outcome == GateOutcome.NothingToAnalyze
             ? result
             : result with

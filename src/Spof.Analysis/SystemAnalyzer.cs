@@ -215,8 +215,11 @@ public static class SystemAnalyzer
         var target = targetAssessments.FirstOrDefault(t => t.TargetId == finding.TargetId);
         var best = target?.Advice.FirstOrDefault(a => a.NodeId == finding.NodeId && a.Effect.Removes.Contains(finding.NodeId));
 
-        // A fallback for requests does not help a service to start.
-        if (best is null || (best.Kind == FixKind.Fallback && finding.Modes is [OperationMode.Start]))
+        // A fallback for requests neither helps a service to start, nor removes a known cause.
+        if (
+            best is null
+            || (best.Kind == FixKind.Fallback && finding is { Modes: [OperationMode.Start] } or { Properties.Cause: not null })
+        )
         {
             return finding;
         }

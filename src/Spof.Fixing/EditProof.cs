@@ -155,7 +155,7 @@ internal sealed class EditProof(Assessment before, Assessment after)
 
     /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
     private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
-        assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment));
+        assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client));
 
     private static IEnumerable<string> ListUnknowns(Assessment assessment) =>
         assessment

@@ -20,7 +20,7 @@ internal sealed class EditSelector(Assessment assessment)
             .Targets.SelectMany(target => target.Advice, (target, item) => (target.TargetId, item.Id))
             .ToList();
         return assessment
-            .UnacceptedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment))
+            .UnacceptedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client))
             .OrderBy(finding =>
                 advice.IndexOf((finding.TargetId ?? "", finding.Advice ?? "")) is >= 0 and var index ? index : advice.Count
             );

@@ -5,7 +5,9 @@ import hashlib
 import json
 import shutil
 import tempfile
+from pathlib import Path
 
+from .agreement import find_disagreements
 from .errors import CheckError
 from .findings import Finding, read_findings
 from .laws import find_violations
@@ -61,6 +63,8 @@ class Scan:
         try:
             remarks = self._checkout.prepare(clones)
             record = dataclasses.replace(self._run_tool(timeout), remarks=remarks)
+            if not record.failure:
+                record.violations = self._find_disagreements(record.screen, timeout)
             self._build.verify_unchanged()
         except (CheckError, OSError) as error:
             record = Result(failure=str(error), was_started=False)
@@ -82,7 +86,7 @@ class Scan:
                 result,
                 findings=read_findings(self._checkout.repository.name, document),
                 verdicts=[verdict for item in document["findings"] if (verdict := item.get("properties", {}).get("callGraph"))],
-                violations=find_violations(document, result.screen),
+                violations=[*find_violations(document, result.screen), *result.violations],
                 coverage=document["coverage"].get("share"),
                 document_hash=hashlib.sha256(text).hexdigest(),
                 missing_packages=len({package for project in document["projects"] for package in project["load"]["packagesMissing"]}),
@@ -107,6 +111,25 @@ class Scan:
             cpu_seconds=completion.cpu_seconds,
             peak_megabytes=completion.peak_megabytes,
         )
+
+    def _find_disagreements(self, screen, timeout):
+        """Compares the result with the commands that read it. Results before version 1.1 do not store enough for that."""
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, "spof.json")
+            path.write_bytes(gzip.decompress(self._document.read_bytes()))
+            try:
+                document = json.loads(path.read_bytes())
+            except ValueError:
+                return []
+
+            def run(*arguments):
+                with tempfile.TemporaryFile() as stdout:
+                    command = [self._build.executable, *arguments, "--from", str(path)]
+                    run_process(command, self._checkout.root, timeout, self._checkout.create_environment(), stdout)
+                    stdout.seek(0)
+                    return stdout.read().decode()
+
+            return find_disagreements(document, screen, run) if document.get("schemaVersion", "1.0") != "1.0" else []
 
     def _read_record(self):
         try:

@@ -81,8 +81,8 @@ public static class CodeRuleFindings
         }
     }
 
-    /// <summary>Returns the client findings that were merged into the finding of a third party, with its level.</summary>
-    public static IEnumerable<Finding> ListMergedClients(Assessment assessment)
+    /// <summary>Returns the client findings that were merged into the finding of a third party, each with that finding.</summary>
+    public static IEnumerable<(Finding Server, Finding Client)> ListMergedClients(Assessment assessment)
     {
         var thirdParties = assessment
             .UnacceptedFindings.Where(finding => finding.Properties.ContainsKey(Finding.NoRetriesProperty))
@@ -91,10 +91,19 @@ public static class CodeRuleFindings
             where code.Stated is null && IsThirdPartyClient(code)
             let target = thirdParties.Find(finding => finding.Chain.Any(evidence => evidence.At == code.Evidence[0].At))
             where target is not null
-            select CreateFinding(code, new(target.Level, target.LevelReasons), ordinal: 1) with
-            {
-                Premises = [.. target.Premises.Where(premise => premise.At == code.Evidence[0].At)],
-            };
+            let client = CreateFinding(
+                code,
+                new(target.Level > FindingLevel.Warning ? FindingLevel.Warning : target.Level, target.LevelReasons),
+                ordinal: 1
+            )
+            select (
+                target,
+                client with
+                {
+                    Premises = [.. target.Premises.Where(premise => premise.At == code.Evidence[0].At)],
+                    IsInBaseline = target.IsInBaseline,
+                }
+            );
     }
 
     /// <summary>Returns the name of the client, host or type that a finding is about.</summary>
@@ -183,7 +192,9 @@ public static class CodeRuleFindings
         {
             (not RuleSubject.Client, _) => [],
             (_, { } failing) => [failing.DependencyId],
-            _ => uses.FindClients(finding).SelectMany(client => client.Dependencies, (_, d) => d.Id).Union([finding.NodeId]),
+            _ => uses.FindClients(finding)
+                .SelectMany(client => client.Dependencies, (_, d) => d.Id)
+                .Union(new NodeId(finding.NodeId).IsHost ? [finding.NodeId] : []),
         };
 
     private static Finding AddUse(Finding finding, FindingUse use, string[] missingPackages)

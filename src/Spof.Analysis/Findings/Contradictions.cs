@@ -50,8 +50,10 @@ internal sealed class Contradictions(Assessment assessment)
             return finding;
         }
 
-        var problem = finding.Statement[..^(finding.Consequence?.Length ?? 0)].TrimEnd();
-        return finding with { Statement = $"{use} '{row.Name}', but {service} cannot start without it. {problem}" };
+        return finding with
+        {
+            Statement = $"{use} '{row.Name}', but {service} cannot start without it. {finding.Problem}",
+        };
     }
 
     private Finding AddStandby(Finding finding, FailureModeRow row)

@@ -123,7 +123,15 @@ internal sealed record FindingDraft
             }
         }
 
-        return impacts.GetImpactOfRoutes(isRouteDown);
+        var services = impacts.GetImpactOfRoutes(isRouteDown);
+        if (Modes is not [OperationMode.Start] || services.PartialImpacts.IsEmpty)
+        {
+            return services;
+        }
+
+        // A service starts as a whole, and no route is down while its instances run.
+        var blocked = services.ToList().Where(service => service.IsWhole || service.Backends is null);
+        return AffectedServices.FromList([.. blocked.Select(service => service with { Routes = [], Jobs = [] })]);
     }
 
     private Finding CreateFinding(DeploymentTarget target, AffectedServices services)

@@ -34,13 +34,8 @@ internal static class Messages
         };
     }
 
-    private static string? DescribeConsequence(Finding finding)
-    {
-        var consequence = DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
-        return finding.Properties.ContainsKey(Finding.NoRetriesProperty)
-            ? $"Its client does not retry. {consequence}".TrimEnd()
-            : consequence;
-    }
+    private static string? DescribeConsequence(Finding finding) =>
+        DescribeStartupContradiction(finding) ?? GetConsequences(finding).FirstOrDefault();
 
     /// <summary>Describes a component that only startup requires; null for any other finding.</summary>
     private static string? DescribeStartupContradiction(Finding finding)
@@ -130,12 +125,27 @@ internal static class Messages
             yield break;
         }
 
+        var more = "";
+        if (finding.GuessedServiceIds is { } guessedIds)
+        {
+            var isGuessed = otherServices.ToList().ToLookup(service => guessedIds.Contains(service.ServiceId));
+            if (isGuessed[false].Any())
+            {
+                otherServices = AffectedServices.FromList([.. isGuessed[false]]);
+                more = $", and maybe {ServiceImpact.Describe([.. isGuessed[true]], maxNames: 2)}";
+            }
+            else
+            {
+                finding = finding with { Verdict = OutageCertainty.Possible };
+            }
+        }
+
         var isPlural =
             otherServices.GetFirst(2)
             is not [{ IsWhole: true } or { Backends: null, Routes.Length: 1 } or { Routes.Length: 0, Jobs.Length: 1 }];
         for (var maxShown = Math.Min(MaxListedServices, otherServices.Count); maxShown > 0; maxShown--)
         {
-            yield return $"{condition}, {otherServices.Describe(maxShown)} {DescribeEffect(finding, isPlural)}.";
+            yield return $"{condition}, {otherServices.Describe(maxShown)} {DescribeEffect(finding, isPlural)}{more}.";
         }
 
         yield return $"{condition}, {Phrases.FormatCount(otherServices.Count, "service", "services")} {DescribeEffect(finding, otherServices.Count > 1)}.";

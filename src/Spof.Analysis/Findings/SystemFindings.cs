@@ -54,7 +54,10 @@ internal static class SystemFindings
             }
 
             return PremisePolicy.Apply(
-                finding,
+                finding with
+                {
+                    GuessedServiceIds = premises.FindGuessedServices(finding),
+                },
                 guesses.Where(premise => premise is { Basis: PremiseBasis.Guessed, Denial: not null })
             );
         }

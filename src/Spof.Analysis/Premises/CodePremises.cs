@@ -75,6 +75,8 @@ internal sealed class CodePremises(SystemModel system)
             { Rule.Subject: RuleSubject.Timer } => new(type, ScaleOutBlockerKind.Timer),
             { Rule: { Subject: RuleSubject.Migration, Content: { } setup } } => new(setup, ScaleOutBlockerKind.Migration),
             { Properties: { IsInstanceId: true, LostContent: var id } } => new($"the {id}", ScaleOutBlockerKind.Identity),
+            { Properties.LostContent: { } jobs, Caveat: not null } when finding.Properties.ContainsKey(FindingKeys.RunsJobs) =>
+                new($"the {jobs}", ScaleOutBlockerKind.Timer),
             { Properties.LostContent: { } content } => new($"the {content}"),
             { Rule.Content: { } content } => new(content),
             { Properties.HoldsConnections: true } => new($"the messages of {type}"),

@@ -18,6 +18,23 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
 
     private CriticalStateFinder State => field ??= new(system.Projects);
 
+    /// <summary>The components that fail with each component. All guessed calls share one key.</summary>
+    private ILookup<(bool IsGuess, string? ServerId), string> HardCalls =>
+        field ??= (
+            from call in target.Dependencies
+            where call.Strength == DependencyStrength.Hard
+            let isGuess = call.Evidence.Except([FindOwner(call.From)?.ProjectEvidence!]).GetBasis() == PremiseBasis.Guessed
+            from serverId in call.Targets
+            select (Key: (isGuess, isGuess ? null : serverId), call.From)
+        )
+            .Concat(
+                target.Components.SelectMany(
+                    c => new[] { c.PartOf, c.HostedBy }.OfType<string>(),
+                    (c, id) => (Key: (false, (string?)id), From: c.Id)
+                )
+            )
+            .ToLookup(pair => pair.Key, pair => pair.From);
+
     /// <summary>Returns all premises of a finding, with the entries of <c>spof.yml</c> that confirm or deny them.</summary>
     public static IEnumerable<Premise> List(Assessment assessment, Finding finding)
     {
@@ -43,6 +60,25 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
         );
         Premise[] premises = [.. FindProduction(), .. FindCauses(finding), .. FindCalls(finding), .. FindUsers(entryPoints)];
         return premises.GroupBy(premise => premise.Statement, (_, same) => same.MaxBy(premise => premise.Basis)!);
+    }
+
+    /// <summary>Returns the services that the failure of a component reaches only through a guessed dependency; null if there are none.</summary>
+    internal ImmutableArray<string>? FindGuessedServices(Finding finding)
+    {
+        if (finding is not { Class: <= FailureClass.ThirdParty, Level: > FindingLevel.Note } || !HardCalls.Contains((true, null)))
+        {
+            return null;
+        }
+
+        List<string> reached = [finding.NodeId];
+        var visited = reached.ToHashSet();
+        for (var i = 0; i < reached.Count; i++)
+        {
+            reached.AddRange(HardCalls[(false, reached[i])].Where(visited.Add));
+        }
+
+        var guessed = finding.Services.Select(service => service.ServiceId).Except(reached.Select(Services.GetOwnerId));
+        return guessed.ToImmutableArray() is [_, ..] ids ? ids : null;
     }
 
     internal IEnumerable<Premise> FindProduction() =>

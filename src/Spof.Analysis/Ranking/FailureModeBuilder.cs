@@ -20,6 +20,7 @@ internal sealed class FailureModeBuilder
     private readonly HashSet<string> _unsharedStateNames;
     private readonly ILookup<SourcePosition?, string> _assumedServersByClient;
     private readonly HashSet<string> _tokenIssuerIds;
+    private readonly ILookup<string, string?> _doubtsByServer;
     private readonly ILookup<string, Dependency> _hardCallsByServerId;
 
     public FailureModeBuilder(Assessment assessment, PrimaryFunction function, LossCalculator losses)
@@ -46,6 +47,20 @@ internal sealed class FailureModeBuilder
         _hardCallsByServerId = target
             .Dependencies.Where(d => d is { Strength: DependencyStrength.Hard, Targets.Length: 1 })
             .ToLookup(d => d.Targets[0]);
+        var calledIds = assessment
+            .System.Projects.SelectMany(p => p.Entries)
+            .SelectMany(e => e.Needs)
+            .Select(n => n.Dependency)
+            .ToHashSet();
+        _doubtsByServer = target
+            .Dependencies.Where(call => call.Strength != DependencyStrength.Soft && call.Phase != UsagePhases.Startup)
+            .Select(call => (Key: function.Services.GetOwnerId(call.Targets[0]), call.Unknowns.FirstOrDefault()?.Reason))
+            .Concat(
+                from address in target.Unlinked
+                let isCalled = address.CodeDependencyIds?.Any(calledIds.Contains) != false
+                select (Key: function.GetKey(address), Reason: isCalled ? null : CodeDependency.UnreachedReason)
+            )
+            .ToLookup(pair => pair.Key, pair => pair.Reason);
         _tokenIssuerIds =
         [
             .. calls.Where(use => Server.FindByName(use.Client.Technology) == Server.OpenId).Select(use => use.ServerId),
@@ -215,6 +230,7 @@ internal sealed class FailureModeBuilder
             Kind = FindKind(key),
             Failure = failure?.Fingerprint,
             Condition = condition,
+            HasNoKnownCaller = _doubtsByServer[key].Distinct().ToList() is [CodeDependency.UnreachedReason],
             Candidates = [.. FindCandidateIds(key).Select(id => _components[id].Name).Order(StringComparer.Ordinal)],
             Weaknesses = [.. weaknesses.Select(finding => finding.Fingerprint)],
             UnknownIds = status == FailureModeStatus.Question ? GetUnknownIds(key, component) : [],

@@ -114,10 +114,17 @@ internal static class FailureModeRanking
             .Index()
             .DistinctBy(position => position.Item.Fingerprint)
             .ToDictionary(position => position.Item.Fingerprint, position => (position.Index, position.Item.Rank));
+        var possibleLosses = rows.Where(row => row.Loss.IsProven).ToLookup(row => row.Failure, row => row.Loss.Possible);
         return
         [
             .. findings
-                .Select(finding => finding with { Rank = GetRank(finding) })
+                .Select(finding =>
+                    finding with
+                    {
+                        Rank = GetRank(finding),
+                        PossibleLoss = possibleLosses[finding.Fingerprint].FirstOrDefault(),
+                    }
+                )
                 .OrderByDescending(finding => finding.Rank)
                 .ThenBy(finding => positions.GetValueOrDefault(finding.Fingerprint).Index),
         ];

@@ -10,35 +10,37 @@ public static class QuestionFinder
 
     private const int MaxRowsPerTarget = 30;
 
-    /// <summary>Returns the open questions, first those whose answer can change the result most.</summary>
+    /// <summary>Returns the facts that may change a result, the most important first. The headline, the gate and JSON count these.</summary>
+    public static ImmutableArray<Question> FindOpen(Assessment assessment) => Sort(CreateOpenQuestions(assessment));
+
+    /// <summary>Returns the open questions that <c>spof.yml</c> can answer, and the question about the primary function.</summary>
     /// <returns>No questions for a merged system, which has no <c>spof.yml</c>.</returns>
     public static ImmutableArray<Question> FindAll(Assessment assessment)
     {
+        var questions = CreateOpenQuestions(assessment).Append(CreateServiceQuestion(assessment.System));
+        return assessment.System.Repositories.IsEmpty ? Sort(questions.Where(q => q.Question?.Choices.Length > 0)) : [];
+    }
+
+    /// <summary>The impact of a question is the share of the primary function that it is about. The deployment decides all others.</summary>
+    private static IEnumerable<(Question? Question, double Impact)> CreateOpenQuestions(Assessment assessment)
+    {
         var system = assessment.System;
-        if (!system.Repositories.IsEmpty)
-        {
-            return [];
-        }
+        var servers =
+            from target in system.AnalyzedTargets
+            let factory = system.Repositories.IsEmpty && !target.IsDevelopmentSetup ? new ServerQuestionFactory(target) : null
+            from row in assessment.FailureModes.Rows.Where(row => row.TargetId == target.Id && row.IsQuestion).Index()
+            let answerable = row.Index < MaxRowsPerTarget && !row.Item.UnknownIds.IsEmpty ? factory?.Create(row.Item) : null
+            select (Question: answerable ?? CreateQuestionWithoutChoices(row.Item), Impact: EstimateImpact(row.Item));
+        var guesses = assessment.UnacceptedFindings.SelectMany(PremisePolicy.CreateQuestions).Select(question => (question, 0.0));
+        return system.Repositories.IsEmpty
+            ? [(CreateTargetQuestion(system), double.MaxValue), .. CreateProgramQuestions(system), .. servers, .. guesses]
+            : [.. servers];
+    }
 
-        // The impact of a question is the share of the primary function that it is about. The deployment decides all others.
-        List<(Question? Question, double Impact)> questions =
-        [
-            (CreateTargetQuestion(system), double.MaxValue),
-            .. CreateProgramQuestions(system),
-        ];
-        foreach (var target in system.AnalyzedTargets.Where(t => !t.IsDevelopmentSetup))
-        {
-            var rows = assessment
-                .FailureModes.Rows.Where(row => row.TargetId == target.Id && !row.UnknownIds.IsEmpty)
-                .Take(MaxRowsPerTarget);
-            var factory = new ServerQuestionFactory(target);
-            questions.AddRange(rows.Select(row => (factory.Create(row), EstimateImpact(row))));
-        }
+    private static Question CreateQuestionWithoutChoices(FailureModeRow row) =>
+        new($"redundancy:{row.Name}", $"Is {row.Name} redundant in production?", $"Loss if it fails: {row.DescribeLoss()}", []);
 
-        var guesses = assessment.UnacceptedFindings.SelectMany(PremisePolicy.CreateQuestions);
-        questions.AddRange(guesses.Select(question => ((Question?)question, 0.0)));
-        questions.Add(CreateServiceQuestion(system));
-        return
+    private static ImmutableArray<Question> Sort(IEnumerable<(Question? Question, double Impact)> questions) =>
         [
             .. questions
                 .OrderByDescending(q => q.Impact)
@@ -47,7 +49,6 @@ public static class QuestionFinder
                 .DistinctBy(q => q.Id)
                 .Select(Complete),
         ];
-    }
 
     /// <summary>Returns how much of the primary function an answer is likely to decide. The factors are judgments.</summary>
     private static double EstimateImpact(FailureModeRow row)
@@ -128,7 +129,7 @@ public static class QuestionFinder
             var choices = SortByResemblance(workloads, name => name, program.Text)
                 .Select(name => CreateChoice($"In {name}", Quote(name)))
                 .ToList();
-            var evidence = $"{program.Evidence[0].At}: no workload is known to run it";
+            var evidence = $"{program.Evidence.FirstOrDefault()?.At}: no workload is known to run it";
             var question = new Question(
                 $"program:{program.Text}",
                 $"Where does {program.Text} run?",
@@ -137,7 +138,7 @@ public static class QuestionFinder
             );
 
             // A program that finds its workload brings all its routes and dependencies into the result.
-            var size = sizes.GetValueOrDefault(program.From) / sizes.Values.Max();
+            var size = sizes.GetValueOrDefault(program.From) / sizes.Values.Append(1).Max();
             yield return (question, choices.Count > 0 ? 2 * size : size / 10);
 
             Choice CreateChoice(string text, string workload) =>
@@ -145,7 +146,7 @@ public static class QuestionFinder
         }
     }
 
-    private static (Question?, double) CreateServiceQuestion(SystemModel system)
+    private static (Question? Question, double Impact) CreateServiceQuestion(SystemModel system)
     {
         var services = (
             from target in system.AnalyzedTargets

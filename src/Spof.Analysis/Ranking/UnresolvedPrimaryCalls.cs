@@ -28,19 +28,22 @@ internal sealed partial class UnresolvedPrimaryCalls(SystemModel system)
     /// <summary>Counts the calls of unknown methods, and those to unknown addresses without a row. Returns null if there are none.</summary>
     public UnresolvedCallCount? Count(List<PrimaryFunction> functions, List<FailureModeRow> rows)
     {
-        var unknownMethods = functions.SelectMany(FindCalls).Select(use => (use.Route, At: use.Call.At!));
+        var unknownMethods = functions.SelectMany(FindCalls);
         var namesInRows = rows.SelectMany(row => row.UnknownIds).ToHashSet();
         var unknownAddresses =
             from function in functions
             from endpoint in function.Target.Unlinked
             where endpoint.IsNamedAfterLocation() && !namesInRows.Contains(endpoint.Describe())
             from use in function.Uses.GetValueOrDefault(function.GetKey(endpoint)) ?? []
-            select (Route: use.Key, endpoint.Evidence[0].At);
+            select (Route: use.Key, Call: new UnknownFact("address", endpoint.Reason, endpoint.Evidence[0].At));
 
         var calls = unknownMethods.Concat(unknownAddresses).ToList();
         var isJob = calls.Select(call => call.Route).Distinct().ToLookup(route => route.IsJob);
-        var lineCount = calls.DistinctBy(call => (call.At.Path, call.At.Line)).Count();
-        return lineCount == 0 ? null : new(lineCount, isJob[false].Count(), isJob[true].Count());
+        var lines = calls
+            .GroupBy(use => (use.Call.At!.Path, use.Call.At.Line), use => use.Call)
+            .OrderByDescending(line => line.Count());
+        ImmutableArray<UnknownFact> sites = [.. lines.Select(line => line.First())];
+        return sites.IsEmpty ? null : new(sites.Length, isJob[false].Count(), isJob[true].Count()) { Sites = sites };
     }
 
     /// <summary>Returns true if a primary route or job, or an internal service behind them, calls a package that was not found.</summary>

@@ -29,7 +29,7 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
     /// <summary>Returns what fails without each address. <c>spof routes</c> lists the same entry points for that address.</summary>
     public IEnumerable<FailingCalls> FindFailingCalls() =>
         from call in Calls
-        where call.Need is { Level: DependencyStrength.Hard, When: null } && (IsWork(call) || call.Need.EndsProcess)
+        where call.Need.When is null && IsRequired(call) && (IsWork(call) || call.Need.EndsProcess)
         join dependency in Dependencies on call.Need.Dependency equals dependency.Id
         group call by dependency.GetAddressName() into calls
         let example = calls.MinBy(call =>
@@ -50,6 +50,14 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
             && !Calls.Exists(call => call.Need.IsLibraryUse)
             && work.SelectMany(entry => entry.Needs).Any(need => databaseIds.Contains(need.Dependency));
     }
+
+    /// <summary>An entry point also requires the client if only its address is undecided.</summary>
+    private bool IsRequired(EntryCall call) =>
+        call.Need.Level == DependencyStrength.Hard
+        || (
+            call.Need.IsUndecided
+            && Dependencies.Count(own => call.Entry.Needs.Any(need => need.IsUndecided && need.Dependency == own.Id)) > 1
+        );
 }
 
 /// <summary>Represents the entry points of a program that fail without one address of a client.</summary>

@@ -152,6 +152,9 @@ internal static class EntryDependencyCollector
                 .Where(choice => choice.Key == ServerKind.Database || IsExhaustive(choice))
                 .SelectMany(choice => choice)
                 .Select(store => store.Dependency),
+            .. from candidate in candidates
+            where candidate.IsOneOfSeveral && !candidate.Details.Condition.GetCertainSettings().IsFalse
+            select candidate.Dependency,
         ];
 
         static bool IsExhaustive(IEnumerable<DependencyCandidate> choice) =>
@@ -217,7 +220,9 @@ internal static class EntryDependencyCollector
             return new(outage, outage.MaxStrength, details);
         }
 
-        return new(outage, strength, details with { Reason = reason });
+        return (strength, outage.ChoiceReason) is (CallDependencyStrength.Hard, { } choiceReason)
+            ? new(outage, CallDependencyStrength.Unknown, details with { Reason = choiceReason }) { IsOneOfSeveral = true }
+            : new(outage, strength, details with { Reason = reason });
     }
 
     private static (CallDependencyStrength Strength, CallReason? Reason) GetStrength(ProgramEntryPoint entry, Outage outage)
@@ -328,6 +333,9 @@ internal static class EntryDependencyCollector
     private sealed record DependencyCandidate(Outage Outage, CallDependencyStrength Strength, OutageDetails Details)
     {
         public RemoteDependency Dependency => Outage.Dependency!;
+
+        /// <summary>True if the entry requires either this store or another that its client may connect to.</summary>
+        public bool IsOneOfSeveral { get; init; }
 
         public string? Route => Outage.Route;
 

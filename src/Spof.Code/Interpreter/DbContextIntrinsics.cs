@@ -1,4 +1,5 @@
 using Spof.Libraries;
+using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 
@@ -6,7 +7,7 @@ namespace Spof.Code.Interpreter;
 
 /// <summary>
 /// Finds the database of a <c>DbContext</c> whose provider receives no connection string: it receives a connection or a data
-/// source, takes one from the container, or is configured by a package.
+/// source, takes one from the container, or is configured by a package. A context of Entity Framework 6 has no provider call.
 /// </summary>
 internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
 {
@@ -20,6 +21,7 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
     ];
 
     private readonly List<EvaluatedCall> _callsWithoutConnection = [];
+    private readonly List<(ClosedType Context, EvaluatedCall Call)> _baseCalls = [];
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {
@@ -47,9 +49,26 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
         return null;
     }
 
+    /// <summary>Records the call of a base constructor, to which Entity Framework 6 passes a connection string or its name.</summary>
+    public void AddBaseCall(Instance instance, EvaluatedCall call)
+    {
+        if (instance is { Connection.IsDbContext: true, Type: { } context } && call.Arguments.Length > 0)
+        {
+            _baseCalls.Add((context, call));
+        }
+    }
+
     /// <summary>Returns the database of a context that no registration gives an address; none if it may be local.</summary>
     public IReadOnlyList<DependencyTarget> FindTargets(ClosedType context)
     {
+        var passed = _baseCalls
+            .Where(pair => pair.Context.IsSubtypeOf(context))
+            .SelectMany(pair => FindDatabases(pair.Context, pair.Call));
+        if (passed.Distinct().ToList() is [_, ..] databases)
+        {
+            return DependencyTable.MakeMutuallyExclusive(databases, DependencyTable.AmbiguousConnectionReason);
+        }
+
         var ownCalls = _callsWithoutConnection.FindAll(call => NamesContext(call, context));
         var calls = ownCalls.Count > 0 ? ownCalls : _callsWithoutConnection.FindAll(call => !NamesAnyContext(call));
         var providers = calls.Select(call => graph.Dependencies.Models.GetMethodModels(call.Name)[0].Library).Distinct().ToList();
@@ -73,6 +92,26 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
 
     private static IEnumerable<ClosedType> GetNamedTypes(EvaluatedCall call) =>
         call.GetChain().SelectMany(link => link.TypeArguments);
+
+    private IEnumerable<DependencyTarget> FindDatabases(ClosedType context, EvaluatedCall baseCall)
+    {
+        if (ClientIntrinsics.FindClient(baseCall.ArgumentValues)?.Connection is { IsDbContext: false } connection)
+        {
+            return graph.Dependencies.GetTargets(connection);
+        }
+
+        return from address in AddressValues.Find(baseCall[0] is Instance ? null : baseCall[0])
+            let fact = AddressValues.ToFact(ResolveConnectionName(address.Value), baseCall.Syntax.GetLocation())
+            let database = graph.Dependencies.AddInferred(context.Name, Server.Database, fact, isContext: true)
+            select new DependencyTarget(database, address.Condition);
+    }
+
+    /// <summary>Returns the setting for "Shop" and for "name=Shop". A connection string stays as it is.</summary>
+    private static Value ResolveConnectionName(Value address) =>
+        address.AsString?.Split('=', StringSplitOptions.TrimEntries) is [.. var keywords, var name]
+        && keywords is [] or ["name" or "Name"]
+            ? new SpofAnalyzers.Interpreter.Setting(ConfigurationKey.ConnectionStringsPrefix + name)
+            : address;
 
     private DependencyTarget[] CreateUnknownDatabase(ClosedType context, Server server, EvaluatedCall setup)
     {

@@ -14,7 +14,7 @@ namespace Spof.Code.Interpreter;
 /// </summary>
 internal sealed class DependencyTable
 {
-    private const string AmbiguousConnectionReason = "the code may use any of several connections";
+    public const string AmbiguousConnectionReason = "the code may use any of several connections";
 
     private readonly ILookup<(SyntaxTree?, int), RemoteDependency> _byCreation;
     private readonly ILookup<(SyntaxTree?, int), (RemoteDependency Dependency, int End)> _byCall;
@@ -179,7 +179,14 @@ internal sealed class DependencyTable
     /// <param name="server">The kind of server.</param>
     /// <param name="address">The address, which is located at the code that shows the dependency.</param>
     /// <param name="region">The cloud region that the code specifies, or null.</param>
-    public RemoteDependency AddInferred(string name, Server server, AddressFact address, string? region = null)
+    /// <param name="isContext">True for a <c>DbContext</c> that receives the address itself, so that nothing is inferred.</param>
+    public RemoteDependency AddInferred(
+        string name,
+        Server server,
+        AddressFact address,
+        string? region = null,
+        bool isContext = false
+    )
     {
         var dependency = new RemoteDependency(
             $"{_idPrefix}{name}@{region ?? address.Key ?? FindHost(address, server) ?? server.Name}",
@@ -190,7 +197,8 @@ internal sealed class DependencyTable
             Address = address,
             Addresses = address.Key is { } key ? [key] : [],
             Region = region,
-            IsInferred = true,
+            IsInferred = !isContext,
+            IsDbContext = isContext,
         };
         return Add(dependency);
     }
@@ -251,7 +259,7 @@ internal sealed class DependencyTable
     /// Adds conditions so that only one of several different addresses applies at a time, unless the existing conditions already
     /// exclude each other.
     /// </summary>
-    private static List<DependencyTarget> MakeMutuallyExclusive(List<DependencyTarget> targets, string reason)
+    public static List<DependencyTarget> MakeMutuallyExclusive(List<DependencyTarget> targets, string reason)
     {
         var groups = targets.GroupBy(target => DescribeAddress(target.Dependency)).ToList();
         if (groups.Count == 1)
@@ -267,6 +275,12 @@ internal sealed class DependencyTable
         if (!overlaps)
         {
             return targets;
+        }
+
+        // Conditions forget on their way to an entry point that their choices exclude each other.
+        if (targets.Select(target => target.Dependency.Server.Kind).Distinct().ToList() is [not ServerKind.Service])
+        {
+            return targets.ConvertAll(target => target with { ChoiceReason = reason });
         }
 
         var choices = Condition.CreateChoice(string.Join("|", groups.Select(group => group.Key)), groups.Count, reason);

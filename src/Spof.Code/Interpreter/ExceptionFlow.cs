@@ -404,6 +404,7 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
                 new Outage(target.Dependency, remote.Route, remote.FailureResult ?? exception, CallDependencyStrength.Hard)
                 {
                     Operation = remote.Operation,
+                    ChoiceReason = target.ChoiceReason,
                 },
                 new OutageDetails(target.Condition, Path: null, Reason: null)
             );

@@ -14,10 +14,11 @@ internal sealed class ProgramFrameworkModel(CallGraph graph, DependencyTable dep
 
     public override LibraryModels Models => Dependencies.Models;
 
+    private DbContextIntrinsics Contexts => field ??= new(Graph);
+
     public override List<IIntrinsic> CreateIntrinsics()
     {
-        var contexts = new DbContextIntrinsics(Graph);
-        Dependencies.ContextResolver = contexts.FindTargets;
+        Dependencies.ContextResolver = Contexts.FindTargets;
         return
         [
             new TaskIntrinsics(),
@@ -26,7 +27,7 @@ internal sealed class ProgramFrameworkModel(CallGraph graph, DependencyTable dep
             new ConfigurationIntrinsics(),
             new RequestIntrinsics(),
             new ServiceIntrinsics(),
-            contexts,
+            Contexts,
             new ClientIntrinsics(),
             _callbacks,
             new TextIntrinsics(),
@@ -48,6 +49,8 @@ internal sealed class ProgramFrameworkModel(CallGraph graph, DependencyTable dep
 
     public override void OnConstructing(Instance instance, EvaluatedCall call, CallScope scope) =>
         ClientIntrinsics.AttachConnection(instance, call, scope);
+
+    public override void OnCallingLibraryBase(Instance instance, EvaluatedCall call) => Contexts.AddBaseCall(instance, call);
 
     public override void OnConstructed(Instance instance, CallScope scope)
     {

@@ -75,7 +75,10 @@ internal static class ClientMapper
             var isLast = i == hosts.Length - 1;
             var mapped = CreateDependency(client, hostId, address, client.Calls, [location]) with
             {
-                Hedging = isLast ? null : (CallDependencyStrength.Soft, "a hedging handler sends the call to another host"),
+                Hedging =
+                    hosts.Length > 1
+                        ? (CallDependencyStrength.Soft, "a hedging handler also sends the call to another host")
+                        : null,
             };
             yield return previousId is null
                 ? mapped

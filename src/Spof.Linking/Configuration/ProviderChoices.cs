@@ -12,7 +12,12 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
 
     /// <summary>Returns the IDs of the clients among which the configuration of a program does not decide.</summary>
     public static HashSet<string> GetUndecidedIds(CodeProject? program) =>
-        [.. (program?.Entries ?? []).SelectMany(entry => entry.Needs).Where(IsUndecided).Select(use => use.Dependency)];
+        [
+            .. (program?.Entries ?? [])
+                .SelectMany(entry => entry.Needs)
+                .Where(use => use.IsUndecided)
+                .Select(use => use.Dependency),
+        ];
 
     public static ComponentKind GetStoreKind(Component server) => server.BackingStore ?? server.Kind;
 
@@ -32,9 +37,6 @@ internal sealed class ProviderChoices(IEnumerable<CodeDependency> dependencies, 
             Needs = [.. entry.Needs.Select(use => use.IsAlternative ? Apply(use, [.. choices[GetKind(use)]]) : use)],
         };
     }
-
-    public static bool IsUndecided(ProgramEntryDependency use) =>
-        use is { IsAlternative: true, Level: DependencyStrength.Unknown };
 
     private static IEnumerable<SettingCondition> GetTerms(ProgramEntryDependency use) => use.When?.GetTerms() ?? [];
 

@@ -27,6 +27,12 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         graph.SetProgram(component.Id, program);
         graph.Programs.Add((component.Id, ConfiguredPrograms.IncludeDependencies(program, programProjects, configuration)));
         var entryDependencyResolver = new EntryDependencyResolver(program, programProjects.SelectMany(p => p.Dependencies));
+        var issuers = programProjects
+            .SelectMany(project => project.Dependencies)
+            .Where(client =>
+                client.Address.Key is not null && Libraries.Server.FindByName(client.Technology) == Libraries.Server.OpenId
+            )
+            .ToLookup(client => client.Address.Key, client => client.Technology);
         foreach (var project in programProjects)
         {
             var linked = new List<LinkedDependency>();
@@ -54,6 +60,15 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     var daprName = setting is null ? dependency.Address.Endpoints.FirstOrDefault()?.Host : setting.NonSecretValue;
                     CreateDaprEdges(component, scope).AddCall(dependency, daprName);
                     continue;
+                }
+
+                // An address that is not in the files is one server, also if both token validation and an HTTP client use it.
+                if (dependency.Technology == TechnologyIds.Http && setting is null or { Endpoints.IsEmpty: true })
+                {
+                    dependency = dependency with
+                    {
+                        Technology = issuers[dependency.Address.Key].FirstOrDefault(dependency.Technology),
+                    };
                 }
 
                 var resolvedEdge = ResolveToEdge(

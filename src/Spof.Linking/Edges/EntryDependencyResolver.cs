@@ -55,7 +55,12 @@ internal sealed class EntryDependencyResolver
         }
 
         var running = ResolveRunning(client, calls);
-        var startupCalls = calls.FindAll(call => call.IsRequiredByNewInstance);
+
+        // A singleton that connects on first use lets a new instance start, and the calls that follow decide what fails.
+        var isCalled = calls.Exists(call => call.IsAfterStartup);
+        var startupCalls = calls.FindAll(call =>
+            call.IsRequiredByNewInstance && (!isCalled || call.Entry.Kind == EntryKind.Startup)
+        );
         var isReadAtStartup = startupCalls.Exists(call => call.Need.IsLibraryUse);
         if (startupCalls.Count == 0 || running.Phase == UsagePhases.Startup)
         {
@@ -66,9 +71,10 @@ internal sealed class EntryDependencyResolver
         }
         else if (running.Strength == DependencyStrength.Hard && !isReadAtStartup)
         {
-            // A singleton that connects on first use lets a new instance start.
-            var blocksStartup = startupCalls.Exists(call => call.Entry.Kind == EntryKind.Startup);
-            yield return blocksStartup ? running with { Phase = running.Phase | UsagePhases.Startup } : running;
+            yield return running with
+            {
+                Phase = running.Phase | UsagePhases.Startup,
+            };
         }
         else
         {
@@ -89,9 +95,12 @@ internal sealed class EntryDependencyResolver
             return null;
         }
 
-        var isRequiredAnyway = calls.Exists(call =>
-            call is { IsAfterStartup: true, Need: { Level: DependencyStrength.Hard, EndsProcess: false } }
-        );
+        // A store that routes require needs a standby more than a 'catch'.
+        var isRequiredAnyway =
+            !IsUsedOnlyByExplicitCalls(client)
+            && calls.Exists(call =>
+                call is { IsAfterStartup: true, Need: { Level: DependencyStrength.Hard, EndsProcess: false } }
+            );
         return WithCall(client, crash, UsagePhases.Request) with
         {
             Id = client.Id + "@crash",
@@ -137,6 +146,7 @@ internal sealed class EntryDependencyResolver
             return WithCall(client, work.MaxBy(call => call.Need.Level)!.Need, phase) with
             {
                 Callers = areCallersKnown ? ClientCallers.Known : ClientCallers.Any,
+                Weakness = work.TrueForAll(call => call.Need.EndsProcess) ? UnhandledException : null,
             };
         }
 

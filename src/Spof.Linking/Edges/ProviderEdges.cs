@@ -45,7 +45,7 @@ internal sealed class ProviderEdges(TargetGraph graph, string callerId)
 
     private ProgramEntry RequireProviders(ProgramEntry entry)
     {
-        var ids = entry.Needs.Where(ProviderChoices.IsUndecided).Select(use => use.Dependency).ToHashSet();
+        var ids = entry.Needs.Where(use => use.IsUndecided).Select(use => use.Dependency).ToHashSet();
         if (entry.Kind is EntryKind.Startup or EntryKind.Health || ids.Overlaps(_unlinkedIds))
         {
             return entry;
@@ -65,7 +65,7 @@ internal sealed class ProviderEdges(TargetGraph graph, string callerId)
         };
 
         bool IsRequired(ProgramEntryDependency use) =>
-            ProviderChoices.IsUndecided(use) && required.Exists(edge => edge.CodeDependencyIds[0] == use.Dependency);
+            use.IsUndecided && required.Exists(edge => edge.CodeDependencyIds[0] == use.Dependency);
     }
 
     /// <summary>Returns an edge from each provider of a choice to their common server; none if there is no such server.</summary>

@@ -43,7 +43,14 @@ internal sealed class UndeclaredServers(TargetGraph graph, IEnumerable<CodeDepen
         var kind = ComponentClassifier.GetExpectedKind(client.Technology)!.Value;
         var evidence = CodeEdges.GetCodeEvidence(client).FirstOrDefault() ?? graph.FindComponent(endpoint.From)!.Evidence[^1];
         var reason = $"its address is not in the scanned files: {endpoint.Reason}";
-        var server = ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with { Id = id };
+        var server = ComponentFactory.CreateExternalHost(new(name), kind, product, reason, evidence) with
+        {
+            Id = id,
+            Aliases =
+                key is not null && Server.FindByName(client.Technology) == Server.OpenId
+                    ? [NodeId.FormatUndeclared(TechnologyIds.Http, key)]
+                    : [],
+        };
         graph.AddComponent(server);
         return server;
     }

@@ -271,6 +271,9 @@ public sealed record Finding
     [JsonIgnore]
     public string? Consequence { get; init; }
 
+    /// <summary>The <see cref="Statement"/> without the <see cref="Consequence"/>.</summary>
+    public string Problem => Consequence is [_, ..] ? Statement.Replace(Consequence, "").Trim() : Statement;
+
     /// <summary>The logical id of the component or failure domain that the finding is about.</summary>
     public required string NodeId { get; init; }
 
@@ -307,6 +310,12 @@ public sealed record Finding
     /// <summary>The stored form of <see cref="Services"/>, which is listed only when it is read.</summary>
     [JsonIgnore]
     internal AffectedServices AffectedServices { get; init; } = AffectedServices.None;
+
+    /// <summary>The IDs of the <see cref="Services"/> that the failure reaches only through a guessed dependency; null if there are none.</summary>
+    public ImmutableArray<string>? GuessedServiceIds { get; init; }
+
+    /// <summary>What else is down if an unknown value is unfavorable; null if nothing is, or if the finding is not about a failure.</summary>
+    public LossExtent? PossibleLoss { get; init; }
 
     /// <summary>
     /// The further services that stay up, but cannot restart during the failure. Null if there are none, or if the failure

@@ -12,11 +12,6 @@ public sealed record FailureModeAnalysis(ImmutableArray<PrimaryService> Services
 
     /// <summary>True if a restore may add rows, because the primary function calls a package that was not found.</summary>
     public bool HasCallsIntoMissingPackages { get; init; }
-
-    /// <summary>The number of rows that are questions, plus that of the different conditions of the others.</summary>
-    public int QuestionCount =>
-        Rows.Count(row => row.IsQuestion)
-        + Rows.Where(row => !row.IsQuestion).Select(row => row.Condition).OfType<string>().Distinct().Count();
 }
 
 /// <summary>Represents a service of the primary function.</summary>
@@ -38,4 +33,8 @@ public sealed record PrimaryService(string Name, int Routes)
 }
 
 /// <summary>Counts the call sites whose destination is unknown, and the routes and jobs that reach them.</summary>
-public sealed record UnresolvedCallCount(int Calls, int Routes, int Jobs);
+public sealed record UnresolvedCallCount(int Calls, int Routes, int Jobs)
+{
+    /// <summary>The call sites with their reasons, first those that the most routes and jobs reach.</summary>
+    public ImmutableArray<UnknownFact> Sites { get; init; } = [];
+}

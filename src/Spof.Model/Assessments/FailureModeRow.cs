@@ -50,6 +50,9 @@ public sealed record FailureModeRow(string TargetId, string Name, FailureModeSta
     /// <summary>True for an undeclared part of the cluster, which its operators usually replicate.</summary>
     public bool IsPlatformService { get; init; }
 
+    /// <summary>True if the code configures a client of it, but no route or job is known to call that client.</summary>
+    public bool HasNoKnownCaller { get; init; }
+
     /// <summary>The priority, from 0 to 100. Rows are sorted by it, highest first.</summary>
     public double Rank { get; init; }
 

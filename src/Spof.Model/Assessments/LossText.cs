@@ -25,6 +25,7 @@ public static class LossText
             { Certain: { RouteNames: [_, ..] } few, Possible.Routes: > 0 } => Describe(row, few) + ", maybe more",
             { Certain: { Routes: 0, Services: 0 } jobs, Possible.Routes: > 0 } => Describe(row, jobs) + ", maybe routes",
             { Certain: { } certain } => Describe(row, certain, mayBeMore: loss.Possible?.Routes > 0),
+            { Possible: not null } when row.HasNoKnownCaller => "no known caller",
             { Possible: { } possible } => "maybe " + Describe(row, possible),
             _ => null,
         };

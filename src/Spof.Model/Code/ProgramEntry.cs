@@ -154,6 +154,9 @@ public sealed record ProgramEntryDependency(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsAlternative { get; init; }
+
+    /// <summary>True for an alternative among which the configuration does not decide.</summary>
+    public bool IsUndecided => IsAlternative && Level == DependencyStrength.Unknown;
 }
 
 /// <summary>A case-sensitive comparison of the setting with a key to a text.</summary>

@@ -102,6 +102,8 @@ internal sealed record TargetDocument
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
+    public ImmutableArray<ProgramDocument> Programs { get; init; } = [];
+
     public ImmutableArray<UnlinkedEndpoint> Unlinked { get; init; } = [];
 
     public ImmutableArray<UnknownFact> Unknowns { get; init; } = [];

@@ -59,7 +59,7 @@ public static class SpofJson
         var current = version is null ? text : StoredFormat.Result.Migrate(text, version);
         var document = JsonSerializer.Deserialize(current, IndentedOptions.GetJsonTypeInfo<SpofDocument>())
             ?? throw new JsonException("The document is empty.");
-        return JsonValidation.CheckReferences(FromDocument(document));
+        return JsonValidation.CheckReferences(FromDocument(document, [.. document.Projects.Select(CallPathTable.Unpack)]));
     }
 
     private static JsonSerializerOptions CreateCompactOptions()
@@ -94,6 +94,7 @@ public static class SpofJson
             {
                 new OneLineConverter<Premise>(compact),
                 new OneLineConverter<RuleTraits>(compact),
+                new OneLineConverter<ProgramDocument>(compact),
                 new OneLineConverter<AvailabilityShare>(compact),
                 new OneLineConverter<CallHop>(compact),
                 new OneLineConverter<Count>(compact),
@@ -146,7 +147,9 @@ public static class SpofJson
             CodeFindings = system.CodeFindings,
             Targets =
             [
-                .. system.Targets.Select(target => ToTargetDocument(target, resultsByTarget.GetValueOrDefault(target.Id))),
+                .. system.Targets.Select(target =>
+                    ToTargetDocument(target, resultsByTarget.GetValueOrDefault(target.Id), system.Projects)
+                ),
             ],
             Findings = assessment.Findings,
             FailureModes = assessment.FailureModes,
@@ -154,7 +157,11 @@ public static class SpofJson
         };
     }
 
-    private static TargetDocument ToTargetDocument(DeploymentTarget target, TargetAssessment? result) =>
+    private static TargetDocument ToTargetDocument(
+        DeploymentTarget target,
+        TargetAssessment? result,
+        ImmutableArray<CodeProject> projects
+    ) =>
         new()
         {
             Id = target.Id,
@@ -172,6 +179,7 @@ public static class SpofJson
             Unlinked = target.Unlinked,
             Unknowns = target.Unknowns,
             Unreached = target.Unreached,
+            Programs = [.. target.Programs.Select(program => ProgramDocument.Create(program, projects))],
             Coverage = target.Coverage,
             Assessment = result?.EntryPoints,
             UnresolvedCalls = OmitIfEmpty(result?.UnresolvedCalls),
@@ -186,7 +194,7 @@ public static class SpofJson
 
     private static ImmutableArray<T>? OmitIfEmpty<T>(ImmutableArray<T>? items) => items is { IsEmpty: false } ? items : null;
 
-    private static Assessment FromDocument(SpofDocument document) =>
+    private static Assessment FromDocument(SpofDocument document, ImmutableArray<CodeProject> projects) =>
         new()
         {
             System = new SystemModel
@@ -200,9 +208,9 @@ public static class SpofJson
                 Variants = document.Variants,
                 ProductionCandidates = document.ProductionCandidates,
                 Assumptions = document.Assumptions,
-                Projects = [.. document.Projects.Select(CallPathTable.Unpack)],
+                Projects = projects,
                 CodeFindings = document.CodeFindings,
-                Targets = [.. document.Targets.Select(ToDeploymentTarget)],
+                Targets = [.. document.Targets.Select(target => ToDeploymentTarget(target, projects))],
             },
             Targets = [.. document.Targets.Where(target => target.Assessment is not null).Select(ToTargetAssessment)],
             Findings = document.Findings,
@@ -210,7 +218,7 @@ public static class SpofJson
             MinimumCoverage = document.Coverage.Minimum,
         };
 
-    private static DeploymentTarget ToDeploymentTarget(TargetDocument target) =>
+    private static DeploymentTarget ToDeploymentTarget(TargetDocument target, ImmutableArray<CodeProject> projects) =>
         new()
         {
             Id = target.Id,
@@ -228,6 +236,7 @@ public static class SpofJson
             Unlinked = target.Unlinked,
             Unknowns = target.Unknowns,
             Unreached = target.Unreached,
+            Programs = [.. target.Programs.Select(program => program.ToProgram(projects))],
             Coverage = target.Coverage,
         };
 

@@ -220,7 +220,7 @@ public sealed record DeploymentTarget
 
     public ImmutableArray<EntryPoint> EntryPoints { get; init; } = [];
 
-    /// <summary>The programs, with the settings of each workload that runs them. Empty in a result read from a file.</summary>
+    /// <summary>The programs, with the settings of each workload that runs them.</summary>
     [JsonIgnore]
     public ImmutableArray<CodeProject> Programs { get; init; } = [];
 

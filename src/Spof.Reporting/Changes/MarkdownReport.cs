@@ -138,7 +138,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         string?[] sentences =
         [
             _headline.Risks.DescribeOmitted(shown),
-            .. QuestionText.DescribeAll(assessment, MaxNamesInQuestion).Select(question => $"? {question}"),
+            .. QuestionText.DescribeAll(assessment, _headline.Questions, MaxNamesInQuestion).Select(question => $"? {question}"),
             _headline.FailureModes.DescribeUnresolvedCalls(),
         ];
         return risks.Concat(sentences.OfType<string>().Select(sentence => Escape(sentence) + "\n\n"));
@@ -148,7 +148,9 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         $"{risk.Symbol} **{Escape(risk.Text)}** [{risk.RuleId}]({RuleBook.GetHelpLink(risk.RuleId)})\n\n"
         + string.Concat(risk.Lines.Select(FormatEvidence))
         + string.Concat(risk.Fixes.Select(fix => $"- {Escape(fix)}\n"))
-        + "\n";
+        + "\n"
+        + string.Concat(risk.Parts.Select(part => $"> {FormatRisk(part).TrimEnd().Replace("\n", "\n> ")}\n\n"))
+        + (risk.Omitted is null ? "" : $"{Escape(risk.Omitted)}\n\n");
 
     private IEnumerable<string> FormatFindingRows() =>
         _reportedChanges.Length == 0

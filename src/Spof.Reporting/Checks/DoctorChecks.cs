@@ -20,18 +20,18 @@ public sealed class DoctorChecks
     }
 
     /// <summary>Returns all checks, in the order of the stages of a scan.</summary>
-    /// <param name="system">The scanned system.</param>
+    /// <param name="assessment">The analysis result.</param>
     /// <param name="commands">The builder of the follow-up commands that the checks suggest.</param>
-    public static ImmutableArray<SystemCheck> CheckSystem(SystemModel system, FollowUpCommands commands)
+    public static ImmutableArray<SystemCheck> CheckSystem(Assessment assessment, FollowUpCommands commands)
     {
-        var checks = new DoctorChecks(system, commands);
+        var checks = new DoctorChecks(assessment.System, commands);
         return
         [
             checks.CheckCode(),
             .. checks.CheckProjectFiles(),
             .. checks.CheckPackages(),
             .. checks.CheckModels(),
-            .. checks.CheckRemoteCalls(),
+            .. checks.CheckRemoteCalls(assessment.FailureModes.UnresolvedCalls),
             checks.CheckManifests(),
             .. checks.CheckUnreadDeployments(),
             .. checks.CheckOtherInputs(),
@@ -132,7 +132,7 @@ public sealed class DoctorChecks
             ];
     }
 
-    private IEnumerable<SystemCheck> CheckRemoteCalls()
+    private IEnumerable<SystemCheck> CheckRemoteCalls(UnresolvedCallCount? unresolved)
     {
         var unknown = _load.Calls - _load.CallsBound - _load.CallsMatchedByName;
         if (_load.Calls > 0)
@@ -140,8 +140,20 @@ public sealed class DoctorChecks
             yield return new(
                 "calls",
                 unknown > 0 ? CheckState.Warning : CheckState.Ok,
-                $"{_load.Calls} possibly remote: {_load.CallsBound} resolved, {_load.CallsMatchedByName} matched by name, {unknown} unresolved"
+                $"{_load.Calls} possibly remote: {_load.CallsBound} resolved, {_load.CallsMatchedByName} matched by name, {unknown} without a symbol"
             );
+        }
+
+        if (unresolved is not null)
+        {
+            yield return new(
+                "call graph",
+                CheckState.Warning,
+                $"{Phrases.FormatCount(unresolved.Calls, "call", "calls")} not resolved"
+            )
+            {
+                Details = [.. unresolved.Sites.Select(site => $"{site.At}: {site.Reason}")],
+            };
         }
     }
 

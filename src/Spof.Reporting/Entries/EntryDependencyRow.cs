@@ -1,10 +1,13 @@
+using Spof.Libraries;
+
 namespace Spof.Reporting;
 
 /// <summary>Represents the dependency of one program entry, such as a route or a consumer, on one remote component.</summary>
 /// <param name="Program">The name of the program.</param>
 /// <param name="Entry">The method and path for a route; otherwise the kind of the entry and its handler type.</param>
 /// <param name="Dependency">
-/// The technology, followed by the configuration key of the address, the host or the client name. May also be
+/// The technology, followed by the configuration key of the address, the host or the client name. Alternatives are joined
+/// by " or ". May also be
 /// <see cref="NoDependency"/> or <see cref="UnresolvedDependency"/>.
 /// </param>
 /// <param name="Strength">
@@ -70,10 +73,8 @@ public sealed record EntryDependencyRow(
             Kind = entry.Kind,
         };
         var calls =
-            from use in variants.SelectMany(variant => variant.Needs)
-            let dependency = dependencies[use.Dependency].FirstOrDefault()
-            let dependencyName = dependency is null ? use.Dependency : FormatDependencyName(dependency)
-            group (Use: use, Dependency: dependency) by dependencyName into usesOfDependency
+            from call in variants.SelectMany(variant => NameCalls(variant, dependencies))
+            group call by call.Name into usesOfDependency
             let strongest = usesOfDependency.MaxBy(call => GetRank(call.Use))
             select rowWithoutDependency with
             {
@@ -94,6 +95,31 @@ public sealed record EntryDependencyRow(
         return calls.Concat(unresolved).DefaultIfEmpty(rowWithoutDependency);
     }
 
+    /// <summary>Returns the calls of an entry. Stores of which it requires one are a single hard dependency, "A or B".</summary>
+    private static IEnumerable<Call> NameCalls(ProgramEntry entry, ILookup<string, CodeDependency> dependencies)
+    {
+        var calls = (
+            from use in entry.Needs
+            let dependency = dependencies[use.Dependency].FirstOrDefault()
+            select new Call(dependency is null ? use.Dependency : FormatDependencyName(dependency), use, dependency)
+        ).ToList();
+        var choices = calls.Where(call => call.Use.IsUndecided).ToLookup(GetKind);
+        return calls.Select(call =>
+            call.Use.IsUndecided && choices[GetKind(call)].DistinctBy(other => other.Use.Dependency).Count() > 1
+                ? call with
+                {
+                    Name = string.Join(
+                        " or ",
+                        choices[GetKind(call)].Select(other => other.Name).Distinct().Order(StringComparer.Ordinal)
+                    ),
+                    Use = call.Use with { Level = DependencyStrength.Hard, Reason = null },
+                }
+                : call
+        );
+
+        static ServerKind? GetKind(Call call) => Server.FindByName(call.Dependency?.Technology ?? "")?.Kind;
+    }
+
     /// <summary>Orders uses by their impact. Among equals, a call in the code is better evidence than a library's own use.</summary>
     private static (DependencyStrength, bool) GetRank(ProgramEntryDependency use) => (use.Level, !use.IsLibraryUse);
 
@@ -107,4 +133,6 @@ public sealed record EntryDependencyRow(
         FormatTechnology(dependency)
         + ":"
         + (dependency.MajorityOf is { } servers ? $"majority of {servers.Length}" : dependency.GetAddressName());
+
+    private sealed record Call(string Name, ProgramEntryDependency Use, CodeDependency? Dependency);
 }

@@ -64,7 +64,16 @@ internal sealed record PageFailureMode(
 internal sealed record PageService(string Id, string Name, string Size, string[] Summary, string Tone);
 
 /// <summary>Holds a <see cref="Risk"/>. Each line is a location and its text, and the node is that of its first finding.</summary>
-internal sealed record PageRisk(string Node, string Rule, string Level, string Text, string[][] Lines, string[] Fixes);
+internal sealed record PageRisk(
+    string Node,
+    string Rule,
+    string Level,
+    string Text,
+    string[][] Lines,
+    string[] Fixes,
+    PageRisk[] Parts,
+    string? Omitted
+);
 
 /// <summary>Holds a route, with the model indexes of its components and descriptions of its dependencies.</summary>
 internal sealed record PageRoute(string Name, int[] Components, string[] Dependencies);

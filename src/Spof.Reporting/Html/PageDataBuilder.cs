@@ -1,5 +1,4 @@
 using Spof.Analysis;
-using Spof.Analysis.Ranking;
 using Spof.Shared;
 
 namespace Spof.Reporting;
@@ -190,7 +189,9 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             DisplayText.Describe<FindingLevel>(risk.Level),
             risk.Text,
             [.. risk.Lines.Select(line => new[] { line.At.ToString(), line.Text })],
-            [.. risk.Fixes]
+            [.. risk.Fixes],
+            [.. risk.Parts.Select(DescribeRisk)],
+            risk.Omitted
         );
 
     private PageRoute[][] DescribeRoutes(DeploymentTarget target, FailureSimulationModel model)
@@ -255,10 +256,7 @@ internal sealed class PageDataBuilder(Assessment assessment, string version)
             findings.Count,
             [.. targetAssessment.Advice.Take(MaxRows).Select(DescribeFix)],
             DescribeCallers(target, map),
-            new PageTables(assessment.System, target, targetAssessment, QuestionFinder.FindAll(assessment)).CreateTablesByTab(
-                findings,
-                version
-            )
+            new PageTables(assessment, target, targetAssessment).CreateTablesByTab(findings, version)
         );
 
         PageFix DescribeFix(Advice fix, int rank)

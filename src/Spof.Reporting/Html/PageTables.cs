@@ -1,12 +1,9 @@
+using Spof.Analysis.Ranking;
+
 namespace Spof.Reporting;
 
 /// <summary>Builds the tables of the HTML report.</summary>
-internal sealed class PageTables(
-    SystemModel system,
-    DeploymentTarget target,
-    TargetAssessment targetAssessment,
-    ImmutableArray<Question> questions
-)
+internal sealed class PageTables(Assessment assessment, DeploymentTarget target, TargetAssessment targetAssessment)
 {
     private readonly Dictionary<string, string> _nodeNamesById = NamedNode
         .GetAllInTarget(target)
@@ -52,13 +49,13 @@ internal sealed class PageTables(
                     "Open questions",
                     "Run 'spof init' in a terminal, or add the entries of your choice to spof.yml.",
                     ["Question", "Choice", "spof.yml"],
-                    questions.SelectMany(CreateQuestionRows)
+                    QuestionFinder.FindAll(assessment).SelectMany(CreateQuestionRows)
                 ),
                 CreateTable(
                     "Coverage",
                     "Each unknown lowers the coverage. It never counts as safe.",
                     ["Check", "Result", "Fix"],
-                    DoctorChecks.CheckSystem(system, FollowUpCommands.Default).Select(CreateCheckRow)
+                    DoctorChecks.CheckSystem(assessment, FollowUpCommands.Default).Select(CreateCheckRow)
                 ),
             ],
             ["method"] =
@@ -69,7 +66,7 @@ internal sealed class PageTables(
                         + "A single point of failure is a minimal cut set of order one; the headline counts those that are certain and at least a warning. "
                         + "Each result is computed twice, with favorable and with unfavorable values for all unknowns: \"down\" holds in both, \"may be down\" only in the second.",
                     ["Assumed"],
-                    system.Assumptions.Select(assumption => new[] { assumption.Statement })
+                    assessment.System.Assumptions.Select(assumption => new[] { assumption.Statement })
                 ),
                 CreateTable(
                     "Figures",

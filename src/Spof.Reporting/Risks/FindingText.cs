@@ -12,6 +12,8 @@ internal static class FindingText
         [
             finding.Statement,
             DescribeAffectedRoutes(finding),
+            DescribePossibleLoss(finding.PossibleLoss, finding.Modes is [OperationMode.Start] ? "" : "more "),
+            finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null,
             DescribeCondition(finding),
             finding is { IsAccepted: false, Acceptance: { } expired }
                 ? $"Its acceptance expired on {expired.Until:yyyy-MM-dd}."
@@ -52,8 +54,20 @@ internal static class FindingText
         var isPartialOutage =
             finding.IsCertainSingleFailure && finding.Services.All(s => !s.IsWhole || s.ServiceId == finding.NodeId);
         var names = finding.Services.Where(s => s.Backends is null).SelectMany(s => s.Routes.Concat(s.Jobs)).ToList();
-        return isPartialOutage && names.Count > 0 ? DescribeRoutes(names[0], names.Count) : null;
+        var example = isPartialOutage ? names.Find(name => !name.Contains(Redaction.Mask, StringComparison.Ordinal)) : null;
+        return example is null ? null : $"{(names.Count == 1 ? "That" : "One")} is {example}.";
     }
+
+    /// <summary>Returns the upper bound of a loss whose statement gives the lower bound.</summary>
+    private static string? DescribePossibleLoss(LossExtent? loss, string more) =>
+        loss switch
+        {
+            { Routes: > 0, Scope: not LossScope.Part } =>
+                $"All {Phrases.FormatCount(loss.Routes, "route", "routes")} may be down.",
+            { Routes: > 0 } => $"{Phrases.FormatCount(loss.Routes, $"{more}route", $"{more}routes")} may be down.",
+            { Jobs: > 0 } => $"{Phrases.FormatCount(loss.Jobs, $"{more}job", $"{more}jobs")} may be down.",
+            _ => null,
+        };
 
     private static string DescribeRoutes(string example, int count) =>
         count switch

@@ -5,21 +5,27 @@ internal static class QuestionText
 {
     /// <summary>Returns one text for each kind of question, in the order of the ranking.</summary>
     /// <param name="assessment">The analysis result.</param>
+    /// <param name="questions">The open questions.</param>
     /// <param name="maxNames">The number of components that a question names. It counts the others.</param>
-    public static List<string> DescribeAll(Assessment assessment, int maxNames) =>
-        [
-            .. from row in assessment.FailureModes.Rows
+    public static List<string> DescribeAll(Assessment assessment, ImmutableArray<Question> questions, int maxNames)
+    {
+        var byKind = questions.ToLookup(question => question.Id.Split(':')[0]);
+        string[] programs = [.. byKind["program"].Select(question => $"'{question.Id.Split(':', 2)[1]}'")];
+        var servers =
+            from row in assessment.FailureModes.Rows
             where row.IsQuestion
             group row by GetSubject(row) into rows
-            select Describe(
-                rows.Key,
-                rows.First(),
-                Phrases.FormatAll(
-                    [.. rows.DistinctBy(row => row.Name).SelectMany(row => ListNames(assessment, row)).Distinct()],
-                    maxNames
-                )
-            ),
+            let names = rows.DistinctBy(row => row.Name).SelectMany(row => ListNames(assessment, row)).Distinct()
+            select Describe(rows.Key, rows.First(), Phrases.FormatAll([.. names], maxNames));
+        string?[] setup =
+        [
+            byKind["target"].FirstOrDefault()?.Text,
+            programs.Length == 0 ? null : $"Which workload runs {Phrases.FormatAll(programs, maxNames)}?",
+            byKind.Contains("premise") ? "Are the assumptions above right?" : null,
         ];
+        var setupText = string.Join(' ', setup.OfType<string>());
+        return setupText.Length == 0 ? [.. servers] : [.. servers, setupText];
+    }
 
     /// <summary>Returns a question about the guesses that may be the only reason why the gate passes; null if there are none.</summary>
     public static string? DescribeGuesses(Assessment assessment)

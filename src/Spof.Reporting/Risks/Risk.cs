@@ -1,13 +1,21 @@
 namespace Spof.Reporting;
 
-/// <summary>Represents the errors and warnings that have the same cause, as the reports state them.</summary>
-/// <param name="Findings">The findings, starting with the one that the text describes.</param>
+/// <summary>Represents one block of a report: the failure of a server with its clients, or findings with the same cause.</summary>
+/// <param name="Findings">The findings that the text describes.</param>
 /// <param name="Text">The problem and its consequence, in complete sentences.</param>
 /// <param name="Lines">The lines that show the cause.</param>
 /// <param name="Fixes">The fixes, as sentences that start with "Fix".</param>
-/// <param name="Names">The quoted names of the components or clients that have the problem.</param>
-internal sealed record Risk(List<Finding> Findings, string Text, List<Evidence> Lines, List<string> Fixes, List<string> Names)
+internal sealed record Risk(List<Finding> Findings, string Text, List<Evidence> Lines, List<string> Fixes)
 {
+    /// <summary>The further findings of the block.</summary>
+    public List<Finding> Others { get; init; } = [];
+
+    /// <summary>The descriptions of the first <see cref="Others"/>.</summary>
+    public List<Risk> Parts { get; init; } = [];
+
+    /// <summary>The sentence that names the further findings for which the block has no room; null if there are none.</summary>
+    public string? Omitted { get; init; }
+
     public string RuleId => Findings[0].RuleId;
 
     public FindingLevel Level => Findings.Max(finding => finding.Level);

@@ -1,143 +1,133 @@
 namespace Spof.Reporting;
 
-/// <summary>Describes findings with the same cause as one risk.</summary>
+/// <summary>Describes findings with the same cause, and the clients of their servers, as one risk.</summary>
 internal sealed class RiskDescriber(Assessment assessment)
 {
     private const int MaxNames = 6;
     private const int MaxListLength = 140;
-    private const int MaxLabelLength = 30;
-    private const int MaxFixes = 4;
-    private const int MaxMembersWithLines = 3;
+    private const int MaxParts = 3;
 
     private readonly TargetNames _targets = new(assessment.System);
-    private readonly ILookup<string?, FailureModeRow> _rowsByFailure = assessment.FailureModes.Rows.ToLookup(row => row.Failure);
+    private readonly ILookup<string, FailureModeRow> _rowsByFinding = assessment
+        .FailureModes.Rows.SelectMany(row => row.GetFingerprints(), (row, fingerprint) => (Row: row, Fingerprint: fingerprint))
+        .ToLookup(pair => pair.Fingerprint, pair => pair.Row);
 
-    /// <param name="findings">The findings, the highest rank first.</param>
-    public Risk Describe(List<Finding> findings)
+    /// <summary>Returns the quoted name of the component, client or state of a finding, or else that of its project.</summary>
+    public static string GetName(Finding finding) =>
+        finding is { Properties.ProjectId: { } project, NodeName: "Program" or "Startup" }
+            ? $"'{finding.Properties.Host ?? new NodeId(project).Name}'"
+            : $"'{finding.NodeName}'";
+
+    /// <param name="findings">The findings with the same cause, the highest rank first.</param>
+    /// <param name="clients">The findings about the clients of their servers.</param>
+    public Risk Describe(List<Finding> findings, IEnumerable<Finding> clients)
     {
-        findings = [.. findings.OrderBy(finding => finding.Condition is not null)];
-        var members = CreateMembers(findings);
+        findings = [.. findings.OrderBy(f => (-(int)f.Level, f.Condition is not null))];
+        var singles = findings.FindAll(f =>
+            f is { Condition: null, GuessedServiceIds: null } && FindingCause.FromFinding(f).IsSingleInstance
+        );
+        var head = singles.Count > 1 ? DescribeSingleInstances(singles) : DescribeOne(findings[0], head: null);
+        var others = findings.Except(head.Findings).Concat(clients).ToList();
+
+        // Each rule of the block gets a part before any gets a second, and findings that repeat a line and a rule get none.
+        var distinct = others
+            .Prepend(findings[0])
+            .DistinctBy(f => (f.RuleId, f.PrimaryEvidence?.At, f.Fix, f.CallPath?.Entry))
+            .Intersect(others)
+            .ToList();
+        var shown = distinct.DistinctBy(finding => finding.RuleId).Union(distinct.Take(MaxParts - 1)).Take(MaxParts).ToList();
+        var omitted = others.Except(shown).ToList();
+        return head with
+        {
+            Others = others,
+            Parts = [.. others.Intersect(shown).Select(finding => DescribeOne(finding, head))],
+            Omitted =
+                omitted.Count == 0 ? null : $"{omitted.Count} more: {FormatNames(omitted.Select(GetUniqueName).Distinct())}.",
+        };
+
+        string GetUniqueName(Finding finding) =>
+            findings.Exists(other => other.NodeName == finding.NodeName && GetOwner(other) != GetOwner(finding))
+                ? $"{GetName(finding)} in {GetOwner(finding)}"
+                : GetName(finding);
+    }
+
+    private static string FormatNames(IEnumerable<string> names)
+    {
+        string[] all = [.. names];
+        return Phrases.FormatToFit(MaxListLength, Math.Min(MaxNames, all.Length), count => Phrases.FormatAll(all, count));
+    }
+
+    private static string FormatFix(Finding finding) => $"Fix: {FindingText.DescribeAction(finding)}";
+
+    /// <summary>Describes a finding. A part of a block leaves out the consequence, the count and the fix that its head states.</summary>
+    private Risk DescribeOne(Finding finding, Risk? head)
+    {
+        var row = _rowsByFinding[finding.Fingerprint].FirstOrDefault();
+        var first = head?.Findings[0];
+        var isBelowServer = row?.Failure is not null && row.Failure == first?.Fingerprint && head!.Findings.Count == 1;
+        var stated = finding with
+        {
+            Statement = finding.IsAboutFailure || finding.Consequence != first?.Consequence ? finding.Statement : finding.Problem,
+            CallPath = isBelowServer && finding.CallPath?.EntryCount == CountDown(row!, first!) ? null : finding.CallPath,
+            Properties = finding.Properties.Remove(Finding.NoRetriesProperty),
+        };
+        var namesServer = finding is { Rule.Subject: RuleSubject.Client, Properties.IsDatabase: true } && !isBelowServer;
+        var server = namesServer && row is { Loss.Kind: not LossKind.Failover } ? $" Its server is '{row.Name}'." : "";
+        var owner =
+            first is not null && GetOwner(first) != GetOwner(finding) && finding.Rule == first.Rule
+                ? $"In {GetOwner(finding)}: "
+                : "";
+        return new(
+            [finding],
+            owner + FindingText.Describe(stated) + server,
+            [.. FindingText.GetLines(finding).Take(finding.RuleId == head?.RuleId ? 1 : int.MaxValue)],
+            [.. new[] { FormatFix(finding) }.Except(head?.Fixes ?? [])]
+        );
+
+        static int? CountDown(FailureModeRow row, Finding failure) =>
+            failure.Services.Any(service => service is { IsWhole: true, Backends: null } && service.ServiceId != failure.NodeId)
+                ? row.Loss.Certain?.Routes + row.Loss.Certain?.Jobs
+                : failure
+                    .Services.Where(service => service.Backends is null)
+                    .Sum(service => service.Routes.Length + service.Jobs.Length);
+    }
+
+    /// <summary>Describes components whose only problem is that they run one instance in one sentence.</summary>
+    private Risk DescribeSingleInstances(List<Finding> findings)
+    {
+        var namesakes = findings.ToLookup(finding => finding.NodeName);
+        var effect = findings.Exists(finding => finding.Properties.ComponentKind?.IsStore() == true)
+            ? "the routes and jobs that use it are down"
+            : "its routes and jobs are down, and so are their callers";
+        var byFix = findings.ToLookup(FindingText.DescribeAction);
+        var fixes = byFix.Take(MaxParts).Select(same => $"Fix for {FormatNames(same.Select(GetUniqueName))}: {same.Key}");
         return new(
             findings,
-            DescribeProblem(members),
-            GetLines(members),
-            DescribeFixes(members),
-            members.ConvertAll(m => m.Name)
+            $"{FormatNames(findings.Select(DescribeWithLoss))} each run 1 instance. If one fails, {effect}.",
+            [.. findings.SelectMany(finding => FindingText.GetLines(finding).Take(1)).DistinctBy(line => line.At).Take(MaxParts)],
+            byFix.Count switch
+            {
+                1 => [FormatFix(findings[0])],
+                <= MaxParts => [.. fixes],
+                _ => [.. fixes, "Fix for the others: see 'spof explain NAME'."],
+            }
         );
-    }
 
-    /// <summary>Returns the host or the node that the statement names, or else the project that contains the code.</summary>
-    private static string GetSubject(Finding finding)
-    {
-        if (finding.Properties.ProjectId is not { } project)
-        {
-            return finding.NodeName;
-        }
+        string GetUniqueName(Finding finding) =>
+            namesakes[finding.NodeName].ToList() switch
+            {
+                [_] => GetName(finding),
+                var same when same.Count(other => other.TargetId == finding.TargetId) == 1 =>
+                    $"{GetName(finding)} in {GetOwner(finding)}",
+                _ => $"'{finding.NodeId}'",
+            };
 
-        string?[] names =
-        [
-            finding.Properties.ClientName ?? finding.Properties.Host,
-            finding.NodeName is "Program" or "Startup" ? null : finding.NodeName,
-            finding.Properties.Host,
-        ];
-        return Array.Find(names, name => name is not null && finding.Statement.Contains(name, StringComparison.Ordinal))
-            ?? new NodeId(project).Name;
-    }
-
-    private static List<Evidence> GetLines(List<Member> members)
-    {
-        var others = members.Take(MaxMembersWithLines).Skip(1).SelectMany(member => GetLabeledLines(member).Take(1));
-        var first = members.Count == 1 ? FindingText.GetLines(members[0].Finding) : GetLabeledLines(members[0]);
-        return [.. first.Concat(others).DistinctBy(line => (line.At.Path, line.At.Line))];
-    }
-
-    /// <summary>Adds the name of the member to each of its lines that does not show it.</summary>
-    private static IEnumerable<Evidence> GetLabeledLines(Member member)
-    {
-        var subject = GetSubject(member.Finding);
-        return from line in FindingText.GetLines(member.Finding)
-            let isNamed = $"{line.At.Path} {line.Text}".Contains(subject, StringComparison.OrdinalIgnoreCase)
-            select isNamed || subject.Length > MaxLabelLength ? line : line with { Text = $"({subject}) {line.Text}" };
-    }
-
-    /// <summary>Returns one fix for all members or, if theirs differ, those of the first members.</summary>
-    private static List<string> DescribeFixes(List<Member> members)
-    {
-        var membersByAction = members.ToLookup(member => FindingText.DescribeAction(member.Finding));
-        if (membersByAction.Count == 1)
-        {
-            return [$"Fix: {membersByAction.First().Key}"];
-        }
-
-        var shown = membersByAction.Take(MaxFixes).ToList();
-        var fixes = shown.ConvertAll(same => $"Fix for {FormatNames([.. same.Select(m => m.Name)])}: {same.Key}");
-        return shown.Count == membersByAction.Count ? fixes : [.. fixes, "Fix for the others: see 'spof explain NAME'."];
-    }
-
-    private static string FormatNames(string[] names) =>
-        Phrases.FormatToFit(MaxListLength, Math.Min(MaxNames, names.Length), count => Phrases.FormatAll(names, count));
-
-    /// <summary>Returns one member for each subject. Equal names get the project or the deployment that tells them apart.</summary>
-    private List<Member> CreateMembers(List<Finding> findings)
-    {
-        var distinct = findings.DistinctBy(f => (GetSubject(f), GetOwner(f), f.IsAboutFailure ? f.NodeId : f.Statement)).ToList();
-        var namesakes = distinct.ToLookup(GetSubject);
-        return distinct.ConvertAll(finding => new Member(finding, GetUniqueName(finding, [.. namesakes[GetSubject(finding)]])));
-    }
-
-    private string GetUniqueName(Finding finding, List<Finding> namesakes)
-    {
-        if (namesakes.Count > 1 && namesakes.Count(other => GetOwner(other) == GetOwner(finding)) == 1)
-        {
-            return $"'{GetSubject(finding)}' in {GetOwner(finding)}";
-        }
-
-        if (namesakes.Exists(other => other.IsAboutFailure && other.NodeId != finding.NodeId))
-        {
-            return $"'{finding.NodeId}'";
-        }
-
-        return namesakes.Count > 1 ? $"'{GetSubject(finding)}' at {finding.PrimaryEvidence?.At}" : $"'{GetSubject(finding)}'";
+        string DescribeWithLoss(Finding finding) =>
+            _rowsByFinding[finding.Fingerprint].FirstOrDefault() is { Loss.Certain: { Routes: > 0 } or { Jobs: > 0 } } row
+                ? $"{GetUniqueName(finding)} ({row.CountLoss()})"
+                : GetUniqueName(finding);
     }
 
     private string GetOwner(Finding finding) =>
         finding.TargetId is { } id ? _targets.GetShortName(id) : new NodeId(finding.Properties.ProjectId ?? "").Name;
-
-    private string DescribeProblem(List<Member> members)
-    {
-        var certain = members.FindAll(member => member.Finding.Condition is null);
-        var isCombined = certain.Count > 1 && FindingCause.FromFinding(certain[0].Finding).IsSingleInstance;
-        var effect = members.Exists(member => member.Finding.Properties.ComponentKind?.IsStore() == true)
-            ? "the routes and jobs that use it are down"
-            : "its routes and jobs are down, and so are their callers";
-        var text = isCombined
-            ? $"{FormatMembers(certain, "affects ")} each run 1 instance. If one fails, {effect}."
-            : FindingText.Describe(members[0].Finding);
-        if (!isCombined && certain.Count > 1)
-        {
-            text += $" A similar problem affects {FormatMembers(certain[1..])}.";
-        }
-
-        var possible = members[Math.Max(1, certain.Count)..];
-        return possible.Count == 0 ? text : $"{text} A similar problem may affect {FormatMembers(possible)}.";
-    }
-
-    /// <summary>Lists the members with their losses. The prefix of the first loss says what the numbers mean.</summary>
-    private string FormatMembers(List<Member> members, string prefix = "")
-    {
-        var losses = members.ConvertAll(FindLoss);
-        if (losses.FindIndex(loss => loss is not null) is >= 0 and var first)
-        {
-            losses[first] = prefix + losses[first];
-        }
-
-        return FormatNames([.. members.Zip(losses, (member, loss) => loss is null ? member.Name : $"{member.Name} ({loss})")]);
-    }
-
-    private string? FindLoss(Member member) =>
-        _rowsByFailure[member.Finding.Fingerprint].FirstOrDefault() is { Loss.Certain: { Routes: > 0 } or { Jobs: > 0 } } row
-            ? row.CountLoss()
-            : null;
-
-    private sealed record Member(Finding Finding, string Name);
 }

@@ -1,6 +1,8 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Reporting;
 
-/// <summary>Groups the open errors and warnings by their cause.</summary>
+/// <summary>Groups the open errors and warnings by their server and their cause.</summary>
 internal sealed class RiskList
 {
     /// <summary>The number of risks that the first screen and the comment describe.</summary>
@@ -9,44 +11,72 @@ internal sealed class RiskList
     public RiskList(Assessment assessment)
     {
         var describer = new RiskDescriber(assessment);
-        var findings = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).OrderBy(f => f.IsInBaseline);
-        List<List<Finding>>[] groupings =
+        var open = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).ToList();
+        var clients = FindClients(assessment, open);
+        var findings = open.Except(clients.SelectMany(same => same)).OrderBy(f => (f.IsInBaseline, -(int)f.Level)).ToList();
+        Func<Finding, (bool KeepsVariant, bool IsAlone)>[] groupings =
         [
-            GroupBy(findings, keepsVariant: _ => true),
-            GroupBy(findings, keepsVariant: finding => !finding.IsAboutFailure),
-            GroupBy(findings, keepsVariant: _ => false),
+            finding => (true, clients.Contains(finding.Fingerprint)),
+            finding => (true, false),
+            finding => (!finding.IsAboutFailure, false),
+            finding => (false, false),
         ];
-        var groups = Array.Find(groupings, grouping => grouping.Count <= MaxShown) ?? groupings[^1];
-        All = groups.ConvertAll(describer.Describe);
+        var candidates = groupings.Select(grouping => GroupBy(findings, grouping));
+        var groups = candidates.FirstOrDefault(grouping => grouping.Count <= MaxShown) ?? candidates.Last();
+        All = groups.ConvertAll(group => describer.Describe(group, group.SelectMany(finding => clients[finding.Fingerprint])));
     }
 
     /// <summary>
-    /// The risks in the order of the ranking. Those that a baseline contains come last. If there would be more than
-    /// <see cref="MaxShown"/>, the failures of stores share one, and then each kind of cause has only one.
+    /// The risks: errors, then warnings, then those that a baseline contains. If there would be more than <see cref="MaxShown"/>,
+    /// servers with the same cause share one, then all stores do, and then each kind of cause has only one.
     /// </summary>
     public List<Risk> All { get; }
 
-    /// <summary>Returns up to <see cref="MaxShown"/> risks in their order. New risks and errors are the last to be cut.</summary>
-    public List<Risk> SelectShown() =>
-        [.. All.Intersect(All.OrderByDescending(risk => (!risk.IsInBaseline, risk.Level)).Take(MaxShown))];
+    /// <summary>Returns the first <see cref="MaxShown"/> risks.</summary>
+    public List<Risk> SelectShown() => [.. All.Take(MaxShown)];
 
     /// <summary>Returns a sentence that names the risks that are not shown, without a period; null if there are none.</summary>
     public string? DescribeOmitted(List<Risk> shown)
     {
         var omitted = All.Except(shown).ToList();
         var titles = omitted.Select(risk =>
-            $"{RuleBook.Find(risk.RuleId)?.Title ?? risk.RuleId} ({Phrases.FormatList(risk.Names, maxShown: 2)})"
+            $"{RuleBook.Find(risk.RuleId)?.Title ?? risk.RuleId} ({Phrases.FormatList(risk.Findings.Concat(risk.Others).Select(RiskDescriber.GetName).Distinct(), maxShown: 2)})"
         );
         return omitted.Count == 0
             ? null
             : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join("; ", titles)}";
     }
 
-    private static List<List<Finding>> GroupBy(IEnumerable<Finding> findings, Func<Finding, bool> keepsVariant) =>
+    /// <summary>Returns the findings about clients by the fingerprint of the failure of their server.</summary>
+    private static ILookup<string, Finding> FindClients(Assessment assessment, List<Finding> open)
+    {
+        var findings = open.ToLookup(finding => finding.Fingerprint);
+        var separate =
+            from row in assessment.FailureModes.Rows
+            from server in findings[row.Failure ?? ""]
+            from client in row.Weaknesses.SelectMany(fingerprint => findings[fingerprint])
+            where client.Rule.Subject == RuleSubject.Client && client.IsInBaseline == server.IsInBaseline
+            select (Server: server, Client: client);
+        var merged = CodeRuleFindings.ListMergedClients(assessment).Where(pair => pair.Client.Level >= FindingLevel.Warning);
+        return separate
+            .Concat(merged)
+            .DistinctBy(pair => pair.Client)
+            .ToLookup(pair => pair.Server.Fingerprint, pair => pair.Client);
+    }
+
+    private static List<List<Finding>> GroupBy(
+        List<Finding> findings,
+        Func<Finding, (bool KeepsVariant, bool IsAlone)> grouping
+    ) =>
         [
             .. from finding in findings
             let cause = FindingCause.FromFinding(finding)
-            group finding by (keepsVariant(finding) ? cause : cause with { Variant = null }, finding.IsInBaseline) into same
+            let how = grouping(finding)
+            group finding by (
+                how.KeepsVariant ? cause : cause with { Variant = null },
+                finding.IsInBaseline,
+                how.IsAlone ? finding.Fingerprint : null
+            ) into same
             select same.ToList(),
         ];
 }

@@ -1,4 +1,5 @@
 using Spof.Analysis;
+using Spof.Analysis.Ranking;
 using Spof.Shared;
 
 namespace Spof.Reporting;
@@ -17,6 +18,7 @@ internal sealed class ScanHeadline
         SpofCount = Findings.Count(IsSpof);
         FailureModes = new FailureModeTable(assessment);
         Risks = new RiskList(assessment);
+        Questions = QuestionFinder.FindOpen(assessment);
     }
 
     /// <summary>The errors and warnings that are not accepted, the most urgent first.</summary>
@@ -30,12 +32,16 @@ internal sealed class ScanHeadline
 
     public FailureModeTable FailureModes { get; }
 
+    /// <summary>The open questions.</summary>
+    public ImmutableArray<Question> Questions { get; }
+
     /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
     public bool IsAllClear =>
         _basis == AssessmentBasis.Deployment
         && !FailureModes.ServedBy.IsEmpty
         && SpofCount == 0
-        && _assessment.FailureModes is { QuestionCount: 0, UnresolvedCalls: null }
+        && Questions.IsEmpty
+        && _assessment.FailureModes.UnresolvedCalls is null
         && !_assessment.UnacceptedFindings.Any(IsPossibleSpof)
         && !Findings.Any(f => f.RuleId == RuleIds.SlowRecovery)
         && !_assessment.UnacceptedFindings.Any(IsPossibleDomainFailure)
@@ -78,12 +84,11 @@ internal sealed class ScanHeadline
             AssessmentBasis.CodeAlone => "code only",
             _ => null,
         };
-        var questionCount = _assessment.FailureModes.QuestionCount;
         string?[] parts =
         [
             basis,
             DescribeRisks(),
-            questionCount == 0 ? null : Phrases.FormatCount(questionCount, "question", "questions"),
+            Questions.IsEmpty ? null : Phrases.FormatCount(Questions.Length, "question", "questions"),
         ];
         return string.Join(", ", parts.OfType<string>());
     }

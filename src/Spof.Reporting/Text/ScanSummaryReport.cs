@@ -21,7 +21,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
         var omitted = _headline.Risks.DescribeOmitted(shown);
         WriteBlocks([
             FormatHeader(),
-            .. shown.Select(FormatRisk),
+            .. shown.Select(risk => FormatRisk(risk)),
             omitted is null ? [] : Wrap("", $"{omitted}. See '{commands.FormatScanCommand("-v", "normal")}'."),
             shown.Count == 0 ? FormatSafeComponents() : [],
             FormatQuestions(MaxNamesInQuestion),
@@ -34,18 +34,14 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
     }
 
     /// <summary>Writes only the headline and the first risks.</summary>
-    public void WriteRisks(int count) => WriteBlocks([FormatHeader(), .. _headline.Risks.All.Take(count).Select(FormatRisk)]);
+    public void WriteRisks(int count) =>
+        WriteBlocks([FormatHeader(), .. _headline.Risks.All.Take(count).Select(risk => FormatRisk(risk))]);
 
     /// <summary>Returns the lines of the open questions. The last one names the command that records the answers.</summary>
     internal List<string> FormatQuestions(int maxNames)
     {
-        var questions = QuestionText.DescribeAll(assessment, maxNames);
-        if (questions.Count == 0 && assessment.FailureModes.QuestionCount > 0)
-        {
-            questions.Add("Are the assumptions above right?");
-        }
-
-        if (questions.Count > 0 && assessment.System.Repositories.IsEmpty)
+        var questions = QuestionText.DescribeAll(assessment, _headline.Questions, maxNames);
+        if (_headline.Questions.Any(question => question.Choices.Length > 1))
         {
             questions[^1] += $" Answer with '{commands.FormatInitCommand()}'.";
         }
@@ -94,7 +90,7 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             : [];
     }
 
-    private List<string> FormatRisk(Risk risk)
+    private List<string> FormatRisk(Risk risk, string margin = "")
     {
         var symbol = risk switch
         {
@@ -102,20 +98,28 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             { Level: FindingLevel.Error } => screen.FormatRed(risk.Symbol),
             _ => screen.FormatYellow(risk.Symbol),
         };
-        var lines = Mark(symbol, risk.Text);
-        if (WrappedText.GetWidth($"{Wrap(Indent, risk.Text)[^1]}{Indent}{risk.RuleId}") > screen.Width)
+        var indent = margin + Indent;
+        var lines = Mark(symbol, risk.Text, margin);
+        if (WrappedText.GetWidth($"{Wrap(indent, risk.Text)[^1]}{Indent}{risk.RuleId}") > screen.Width)
         {
-            lines.Add("");
+            lines.Add(margin);
         }
 
         lines[^1] += Indent + screen.FormatFaint(risk.RuleId);
-        return [.. lines, .. risk.Lines.SelectMany(FormatQuote), .. risk.Fixes.SelectMany(fix => Wrap(Indent, fix))];
+        return
+        [
+            .. lines,
+            .. risk.Lines.SelectMany(line => FormatQuote(line, indent)),
+            .. risk.Fixes.SelectMany(fix => Wrap(indent, fix)),
+            .. risk.Parts.SelectMany(part => FormatRisk(part, indent)),
+            .. risk.Omitted is null ? [] : Wrap(indent, risk.Omitted),
+        ];
     }
 
     /// <summary>Returns the location and the text of a line. A path is never shortened, so that it stays clickable.</summary>
-    private string[] FormatQuote(Evidence line)
+    private string[] FormatQuote(Evidence line, string indent)
     {
-        var location = Indent + SafeText.MakeSafe(line.At.ToString(), 2000);
+        var location = indent + SafeText.MakeSafe(line.At.ToString(), 2000);
         var text = SafeText.MakeSafe(line.Text, 2000).Trim();
         var room = screen.Width - WrappedText.GetWidth(location) - Indent.Length;
         if (text.Length == 0 || room >= Math.Min(WrappedText.GetWidth(text), MinQuoteWidth))
@@ -123,13 +127,17 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             return [$"{screen.FormatFaint(location)}{Indent}{WrappedText.Truncate(text, room)}".TrimEnd()];
         }
 
-        return [screen.FormatFaint(location), Indent + Indent + WrappedText.Truncate(text, screen.Width - (2 * Indent.Length))];
+        return
+        [
+            screen.FormatFaint(location),
+            indent + Indent + WrappedText.Truncate(text, screen.Width - indent.Length - Indent.Length),
+        ];
     }
 
-    private List<string> Mark(string symbol, string text)
+    private List<string> Mark(string symbol, string text, string margin = "")
     {
-        var lines = Wrap(Indent, text);
-        lines[0] = $"{symbol} {lines[0][Indent.Length..]}";
+        var lines = Wrap(margin + Indent, text);
+        lines[0] = $"{margin}{symbol} {lines[0].TrimStart()}";
         return lines;
     }
 

@@ -14,7 +14,7 @@ internal static class DoctorCommand
         command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
         {
             var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var checks = DoctorChecks.CheckSystem(assessment.System, source.GetFollowUpCommands(parsed));
+            var checks = DoctorChecks.CheckSystem(assessment, source.GetFollowUpCommands(parsed));
             var questions = QuestionFinder.FindAll(assessment);
             if (source.Output.IsJson(parsed))
             {

@@ -37,7 +37,7 @@ internal static class WatchCommand
                 if (isJson)
                 {
                     using var json = new MemoryStream();
-                    SpofJson.Write(json, previous, QuestionFinder.FindAll(previous));
+                    SpofJson.Write(json, previous, QuestionFinder.FindOpen(previous));
                     await stdout.WriteAsync(Encoding.UTF8.GetString(json.ToArray()));
                 }
                 else

@@ -88,7 +88,7 @@ internal sealed class RenderedReports : IDisposable
         using var text = new StreamWriter(stream, Utf8, leaveOpen: true) { NewLine = "\n" };
         Action write = format switch
         {
-            OutputFormat.Json => () => SpofJson.Write(stream, _assessment, QuestionFinder.FindAll(_assessment)),
+            OutputFormat.Json => () => SpofJson.Write(stream, _assessment, QuestionFinder.FindOpen(_assessment)),
             OutputFormat.Sarif => () =>
                 SarifReport.Write(
                     stream,

@@ -105,7 +105,8 @@ internal static class ScanPipeline
                 new AnalysisOptions { MaxOrder = request.MaxCutSetOrder, LoadFactor = request.LoadFactor },
                 cancellationToken
             );
-            return SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
+            assessment = SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
+            return new QuotedLines(request.ReadFile).MarkDescriptions(assessment);
         });
 
     private static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>

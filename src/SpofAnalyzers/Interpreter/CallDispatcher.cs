@@ -34,6 +34,11 @@ internal sealed class CallDispatcher(CallGraph graph)
             return Value.Unknown;
         }
 
+        if (call is { Method.MethodKind: MethodKind.Constructor, Receiver: Instance derived })
+        {
+            graph.Framework.OnCallingLibraryBase(derived, call);
+        }
+
         if (graph.Framework.EvaluateModeledSourceCall(call, scope) is { } modeledResult)
         {
             return modeledResult;

@@ -44,6 +44,9 @@ internal class FrameworkModel(CallGraph graph)
     /// <summary>Runs before the constructor of a class in source.</summary>
     public virtual void OnConstructing(Instance instance, EvaluatedCall call, CallScope scope) { }
 
+    /// <summary>Runs when a constructor in source calls that of a base class in a library.</summary>
+    public virtual void OnCallingLibraryBase(Instance instance, EvaluatedCall call) { }
+
     /// <summary>Runs after the constructor of a class in source.</summary>
     public virtual void OnConstructed(Instance instance, CallScope scope) { }
 

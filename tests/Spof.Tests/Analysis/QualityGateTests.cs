@@ -32,8 +32,10 @@ public sealed class QualityGateTests
     public void Open_questions_are_counted_but_do_not_fail(int count, string reason)
     {
         var loss = new Loss(LossKind.State, Certain: null, Possible: null, BlocksRestart: false, Share: 0);
-        var question = new FailureModeRow(Target.Id, "db", FailureModeStatus.Question, loss);
-        var assessment = CreateAssessment(Target) with { FailureModes = new([], [.. Enumerable.Repeat(question, count)]) };
+        var questions = Enumerable
+            .Range(0, count)
+            .Select(i => new FailureModeRow(Target.Id, $"db{i}", FailureModeStatus.Question, loss));
+        var assessment = CreateAssessment(Target) with { FailureModes = new([], [.. questions]) };
 
         Assert.Equal(new GateResult(GateOutcome.Passed, reason), Evaluate(assessment));
     }

@@ -45,14 +45,15 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
 
     /// <summary>
     /// Returns the unsafe setting that lets the failure spread to callers. Returns null unless every read or write outage is
-    /// caused by such a setting.
+    /// caused by such a setting, or one is a crash, which takes down more than the others.
     /// </summary>
     private Weakness? FindCausingWeakness(FailureImpacts impacts)
     {
         var causes = impacts
             .TriggeringImpacts.Where(impact => impact.Mode != OperationMode.Start)
             .Select(impact => evidence.FindCausingWeakness(impact.Cut.Path, impact.Mode));
-        return causes.Contains(null) ? null : causes.FirstOrDefault();
+        return causes.FirstOrDefault(cause => cause?.Kind == WeaknessKind.UnhandledException)
+            ?? (causes.Contains(null) ? null : causes.FirstOrDefault());
     }
 
     private ImmutableSortedDictionary<string, string> CreateProperties(

@@ -149,9 +149,12 @@ const createServiceTable = size => h('section.sheet', h('h2', 'Services'), h('p.
   target.services.length ? createPagedList('div.services', target.services, createServiceRow, size) : h('p', 'No service was found.'),
   target.serviceCount > target.services.length && h('p.faint', `These are the first ${target.services.length} of ${target.serviceCount}. "spof routes" lists all of them.`));
 
-const createRiskRow = risk => h('li',
+const describeRisk = risk => [
   h('div.bar', createBadge(risk.level, risk.level), h('small', risk.rule)), h('p', keepWordsWhole(risk.text)),
-  risk.lines.map(([at, text]) => h('code', h('span.faint', keepWordsWhole(at)), '  ', text)), risk.fixes.map(text => h('p.faint', keepWordsWhole(text))),
+  ...risk.lines.map(([at, text]) => h('code', h('span.faint', keepWordsWhole(at)), '  ', text)), ...risk.fixes.map(text => h('p.faint', keepWordsWhole(text)))];
+
+const createRiskRow = risk => h('li',
+  describeRisk(risk), risk.parts.map(part => h('div.part', describeRisk(part))), risk.omitted && h('p.faint', risk.omitted),
   h('div.row.controls', target.nodes.has(risk.node) && createButton(undefined, 'Simulate failure', () => simulateFailure(risk.node), { class: 'link' }),
     createButton(undefined, 'Show the evidence', () => navigate({ tab: 'findings', about: risk.node }), { class: 'link' })));
 

@@ -91,6 +91,18 @@ internal sealed partial class BodyInterpreter
             return Dispatch(operation, CreateConstruction(operation, null, arguments));
         }
 
+        var baseArguments = (syntax as ConstructorInitializerSyntax)?.ArgumentList
+            ?? (syntax as PrimaryConstructorBaseTypeSyntax)?.ArgumentList;
+        if (baseArguments is not null && _context.This is Instance derived)
+        {
+            var arguments = EvaluateUnboundArguments(operation, baseArguments);
+            _graph.Framework.OnCallingLibraryBase(
+                derived,
+                new(CallKind.Method, WellKnownMemberNames.InstanceConstructorName, syntax) { Arguments = arguments }
+            );
+            return Value.Unknown;
+        }
+
         if (IsInvoked(syntax) && GetMemberName(syntax) is not null)
         {
             // The method group evaluates to its receiver.

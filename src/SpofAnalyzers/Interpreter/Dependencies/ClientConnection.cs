@@ -1,7 +1,11 @@
 namespace SpofAnalyzers.Interpreter;
 
 /// <summary>Represents a dependency and the condition under which a connection leads to it.</summary>
-internal sealed record DependencyTarget(RemoteDependency Dependency, Condition Condition);
+internal sealed record DependencyTarget(RemoteDependency Dependency, Condition Condition)
+{
+    /// <summary>Why it is unknown which of several stores the connection leads to; null if it has only this one.</summary>
+    public string? ChoiceReason { get; init; }
+}
 
 /// <summary>
 /// Represents the connection that the clients of one server share. Its dependencies are resolved after all code has been

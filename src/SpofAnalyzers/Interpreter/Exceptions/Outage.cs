@@ -10,6 +10,9 @@ namespace SpofAnalyzers.Interpreter;
 /// <param name="MaxStrength">The maximum dependency strength that the path to the call allows.</param>
 internal sealed record Outage(RemoteDependency? Dependency, string? Route, Value Effect, CallDependencyStrength MaxStrength)
 {
+    /// <inheritdoc cref="DependencyTarget.ChoiceReason"/>
+    public string? ChoiceReason { get; init; }
+
     /// <summary>The node completes, and its caller cannot tell that something has failed.</summary>
     public static Value Handled { get; } = new MarkerValue(nameof(Handled));
 

@@ -15,6 +15,7 @@ internal static class RuleCatalog
         new ConflictingFailoverSettingsRule(),
         new DatabaseWithoutRetryRule(),
         new ConnectionWithoutRetryRule(),
+        new EntityFramework6WithoutRetryRule(),
         new TransactionOutsideRetryRule(),
         new RetriedWritesRule(),
         new LocalDatabaseFileRule(),

@@ -8,7 +8,7 @@ namespace SpofAnalyzers.Rules;
 /// <summary>SPOF3001: Reports an HTTP or gRPC client without retries or a fallback.</summary>
 /// <remarks>
 /// <see cref="HttpFacts"/> supplies each client with its handlers and calls. <see cref="FindUnprotectedCall"/> decides, and
-/// <see cref="AnalyzeCall"/> writes the message. What a scan adds is in <c>Spof.Analysis.Findings.UnprotectedClientFindings</c>.
+/// <see cref="AnalyzeCall"/> writes the message. What a scan adds is in <c>Spof.Analysis.Uses.FindingUse</c>.
 /// </remarks>
 internal sealed class UnprotectedClientRule() : FactRule(Rule)
 {

@@ -9,7 +9,10 @@ internal static class MigrationPrograms
     public static bool IsMigrationProgram(FactContext context, CancellationToken cancellationToken)
     {
         var identifiers = CompilationIdentifiers.Get(context);
-        return identifiers.ContainsAny(DatabaseMigrations.Methods, cancellationToken)
+
+        // A library can hold both the migrator of one program and the context of another.
+        return context.Compilation.Options.OutputKind != OutputKind.DynamicallyLinkedLibrary
+            && identifiers.ContainsAny(DatabaseMigrations.Methods, cancellationToken)
             && !identifiers.ContainsAny(RouteMethods, cancellationToken)
             && (NeverRunsHost(context, cancellationToken) || StopsAfterMigration(context, cancellationToken));
     }

@@ -164,7 +164,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.ClickAsync(".services summary");
         await page.WaitForSelectorAsync(".routes li");
 
-        Assert.Equal("10 risks.", await GetTextAsync(page, "h1"));
+        Assert.Equal("9 risks.", await GetTextAsync(page, "h1"));
         Assert.Contains(
             "orders3 routesrequires orders-db",
             await GetTextAsync(page, ".services summary"),

@@ -138,8 +138,9 @@ public sealed class FirstScreenTests
         var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. settings, CreateSetting("SPOF7009", 13)])));
 
         Assert.StartsWith("shop: 2 risks", text, StringComparison.Ordinal);
-        Assert.Contains("! Problem 1. A similar problem affects 'web-2', ", text, StringComparison.Ordinal);
-        Assert.Contains("Fix for 'web-2': change setting 2.", text, StringComparison.Ordinal);
+        Assert.Contains("  ! Problem 2.  SPOF7017", text, StringComparison.Ordinal);
+        Assert.Contains("    Fix: change setting 2.", text, StringComparison.Ordinal);
+        Assert.Contains("  9 more: 'web-4', ", text, StringComparison.Ordinal);
         Assert.Contains("! Problem 13.  SPOF7009", text, StringComparison.Ordinal);
     }
 

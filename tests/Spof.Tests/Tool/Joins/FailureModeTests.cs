@@ -24,7 +24,7 @@ public sealed class FailureModeTests
     [Fact]
     public async Task The_fix_of_a_single_server_comes_before_that_of_its_client() =>
         Assert.Matches(
-            @"db \(PostgreSQL\) +6 routes +1 instance, no retries.*  add a standby",
+            @"db +6 routes +1 instance, no retries.*  add a standby",
             await GetTableAsync(CreateDesk("").Deploy("db", 1, image: "postgres:17"))
         );
 
@@ -148,7 +148,7 @@ public sealed class FailureModeTests
     }
 
     [Theory]
-    [InlineData("version: 1", @"✖ db.acme.io \(PostgreSQL\) +6 routes")]
+    [InlineData("version: 1", @"✖ db.acme.io +6 routes")]
     [InlineData("nodes: [{ match: 'host:db.acme.io', replicas: 2, failover: manual }]", "manual failover")]
     [InlineData("nodes: [{ match: 'host:db.acme.io', replicas: 2, failover: automatic }]", @"\A[^✖]*\z")]
     public async Task The_stated_failover_of_a_hosted_database_applies(string settings, string pattern)
@@ -247,7 +247,7 @@ public sealed class FailureModeTests
             .Deploy("desk", 2)
             .Deploy("db", 1, image: "postgres:17");
 
-        Assert.Matches(@"db \(PostgreSQL\) +everything +1 instance", await GetTableAsync(system));
+        Assert.Matches(@"db +everything +1 instance", await GetTableAsync(system));
     }
 
     [Theory]
@@ -388,7 +388,7 @@ public sealed class FailureModeTests
         var table = await GetTableAsync(system);
 
         Assert.Equal(isKnown, table.Contains("db.acme.io", StringComparison.Ordinal));
-        Assert.Contains("PostgreSQL", table, StringComparison.Ordinal);
+        Assert.Equal(!isKnown, table.Contains("PostgreSQL", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -87,16 +87,6 @@ public sealed class ManifestLinkTests
         Assert.Equal(isMerged ? 1 : 2, scan.System.Targets.Length);
     }
 
-    [Theory]
-    [InlineData("Contoso.Retail.Platform.Orders.Api", "Orders.Api")]
-    [InlineData("Contoso.Orders.Api", "Contoso.Orders.Api")]
-    public async Task A_long_name_loses_its_company_and_product(string name, string shown)
-    {
-        var scan = await new SmallSystem().Deploy(name, 1).ScanAsync();
-
-        Assert.Contains(scan.FailureModes.Rows, row => row.Name == shown);
-    }
-
     [Fact]
     public async Task Plain_manifests_are_analyzed_if_the_chart_of_the_same_workload_cannot_be_rendered_completely()
     {

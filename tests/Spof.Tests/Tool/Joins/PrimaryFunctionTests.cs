@@ -20,7 +20,7 @@ public sealed class PrimaryFunctionTests
     [Fact]
     public async Task Providers_that_a_secret_selects_are_one_required_database() =>
         Assert.Matches(
-            @"! PostgreSQL or SQL Server +GET /loans ",
+            @"! PostgreSQL or SQL Server.* +GET /loans ",
             await GetTableAsync(CreateDesk(Providers).Deploy("desk", 2, Secrets))
         );
 

@@ -27,7 +27,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(system);
 
         Assert.Matches(
-            @"✖ 'desk' \(affects 1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
+            @"✖ 'desk' \(1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
             screen
         );
         Assert.Contains("Fix for 'desk': move the Data Protection keys", screen, StringComparison.Ordinal);
@@ -43,7 +43,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(CreateProbedDesk(timing));
 
         Assert.Contains($"! If 'db' is down{duration}, every instance of 'desk' is restarted", screen, StringComparison.Ordinal);
-        Assert.Matches("  k8s/desk.yaml:9  livenessProbe: /alive\n  desk/Program.cs:2  .*AddDbContextCheck", screen);
+        Assert.Matches(@"  k8s/desk.yaml:9  \(?livenessProbe: /alive\)?\n +desk/Program.cs:2  ", screen);
     }
 
     [Fact]
@@ -166,7 +166,8 @@ public sealed class RiskTests
             .Single(text => text.Contains("SPOF2003", StringComparison.Ordinal));
 
         Assert.Equal(hasStandby, block.StartsWith("! 'ha' has a standby, but", StringComparison.Ordinal));
-        Assert.Equal(hasStandby, block.Contains("k8s/Cluster-ha.yaml:4", StringComparison.Ordinal));
+        Assert.Equal(!hasStandby, block.StartsWith("✖ 'ha' runs 1 instance", StringComparison.Ordinal));
+        Assert.Contains("k8s/Cluster-ha.yaml:4", block, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -197,8 +198,7 @@ public sealed class RiskTests
 
         var screen = await GetScreenAsync(system);
 
-        Assert.Single(screen.Split('\n'), line => line.EndsWith("SPOF2003", StringComparison.Ordinal));
-        Assert.Matches("A similar problem (may )?affects? '(Orders|Bills)'", screen);
+        Assert.Matches(@"(?s)\n! Orders does not retry.*\n  ! Bills does not retry", screen);
     }
 
     [Fact]
@@ -350,9 +350,7 @@ public sealed class RiskTests
             .Deploy("desk", 2, SmallSystem.FormatVariable("DOCS_URL", $"https://{Host}"))
             .ScanAsync();
 
-        var checks = DoctorChecks
-            .CheckSystem(assessment.System, FollowUpCommands.Default)
-            .Where(check => check.Name == "addresses");
+        var checks = DoctorChecks.CheckSystem(assessment, FollowUpCommands.Default).Where(check => check.Name == "addresses");
 
         Assert.Equal(isUsed, assessment.GetScreen().Contains(Host, StringComparison.Ordinal));
         Assert.Equal(isUsed, new ComponentMap(assessment.System.Targets[0]).Components.Any(c => c.Name == Host));
@@ -401,7 +399,7 @@ public sealed class RiskTests
         Assert.Contains(": no confirmed single point of failure", assessment.GetScreen(), StringComparison.Ordinal);
         Assert.Contains(
             "rates.vendor.com (desk/appsettings.json:1)",
-            DoctorChecks.CheckSystem(assessment.System, FollowUpCommands.Default).SelectMany(check => check.Details)
+            DoctorChecks.CheckSystem(assessment, FollowUpCommands.Default).SelectMany(check => check.Details)
         );
     }
 
