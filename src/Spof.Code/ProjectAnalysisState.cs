@@ -6,7 +6,6 @@ using Spof.Code.Projects;
 using Spof.Code.References;
 using Spof.Code.Sources;
 using Spof.Libraries;
-using SpofAnalyzers.Facts;
 using SpofAnalyzers.Interpreter;
 
 namespace Spof.Code;

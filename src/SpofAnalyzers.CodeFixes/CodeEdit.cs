@@ -4,8 +4,8 @@ namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>The edit that fixes one diagnostic, and its applicability, which all hosts obey.</summary>
 /// <remarks>
-/// A safe edit keeps every result with healthy servers, repeats no side effect under a fault, and makes the program survive a
-/// fault. An unsafe edit is never applied in bulk.
+/// A safe edit changes no result and adds no round trip while servers are healthy, and never loses or repeats an effect. A request
+/// that meets a fault may fail later or differently than before. An unsafe edit is never applied in bulk.
 /// </remarks>
 /// <param name="Title">What the edit does, as an imperative phrase.</param>
 /// <param name="Changes">The changes. Their positions refer to the solution that has the diagnostic.</param>
@@ -20,21 +20,18 @@ internal sealed record CodeEdit(string Title, IReadOnlyList<SourceChange> Change
     /// <summary>For an edit without changes: why none can be made and what to do instead, in sentences.</summary>
     public string? Refusal { get; private init; }
 
-    /// <summary>For an edit without changes: the ID of the package that its project must reference first.</summary>
-    public string? MissingPackage { get; private init; }
+    /// <summary>True if only an editor offers it, because the owner must choose or complete it.</summary>
+    public bool IsAlternative { get; init; }
 
     public static CodeEdit Refuse(string reason) => new("", []) { UnsafeReason = reason, Refusal = reason };
-
-    public static CodeEdit RequirePackage(string id) =>
-        Refuse($"Add the package {id} to the project first.") with
-        {
-            MissingPackage = id,
-        };
 }
 
-/// <summary>A change to a source file. Equal changes of several edits are made once.</summary>
+/// <summary>A change to a project. Equal changes of several edits are made once.</summary>
 internal abstract record SourceChange
 {
+    /// <summary>The helper class that the change declares, or null.</summary>
+    public DeclaredHelper? Helper { get; init; }
+
     /// <summary>Returns the solution with the changes, which must not conflict.</summary>
     public static Solution Apply(Solution original, IEnumerable<SourceChange> changes)
     {
@@ -42,15 +39,28 @@ internal abstract record SourceChange
         var distinctChanges = changes.Distinct().ToList();
         foreach (var file in distinctChanges.OfType<Replacement>().GroupBy(change => change.Tree, change => change.Change))
         {
-            var text = file.Key.GetText().WithChanges(file.OrderBy(change => change.Span));
+            var text = file
+                .Key.GetText()
+                .WithChanges(
+                    file.OrderBy(change => change.Span)
+                        .ThenBy(change => TextEdits.GetImportOrder(change.NewText!), StringComparer.Ordinal)
+                );
             solution = solution.WithDocumentText(original.GetDocumentId(file.Key)!, text);
         }
 
         foreach (var file in distinctChanges.OfType<NewFile>())
         {
-            var folder = Path.GetDirectoryName(original.GetProject(file.Project)!.FilePath);
-            var path = folder is null ? null : Path.Combine(folder, file.Name);
-            solution = solution.AddDocument(DocumentId.CreateNewId(file.Project), file.Name, file.Text, filePath: path);
+            solution = solution.AddDocument(
+                DocumentId.CreateNewId(file.Project),
+                Path.GetFileName(file.Path),
+                file.Text,
+                filePath: file.Path
+            );
+        }
+
+        foreach (var package in distinctChanges.OfType<NewPackage>())
+        {
+            solution = new ProjectFiles(solution.GetProject(package.Project)!).Add(package.Id, package.Version);
         }
 
         return solution;
@@ -72,5 +82,8 @@ internal sealed record Replacement(SyntaxTree Tree, TextChange Change) : SourceC
     public bool InsertsLines => Change.Span.IsEmpty && Change.NewText!.Contains('\n');
 }
 
-/// <summary>Adds a file to the folder of a project.</summary>
-internal sealed record NewFile(ProjectId Project, string Name, string Text) : SourceChange;
+/// <summary>Adds a file to a project.</summary>
+internal sealed record NewFile(ProjectId Project, string Path, string Text) : SourceChange;
+
+/// <summary>Adds a package reference to a project.</summary>
+internal sealed record NewPackage(ProjectId Project, string Id, string Version) : SourceChange;

@@ -76,6 +76,8 @@ internal sealed record FixContext(
                 !GeneratedCode.IsGeneratedFile(node.SyntaxTree.FilePath, node.SyntaxTree.GetText(CancellationToken))
             );
 
+    public Project GetProject(SyntaxNode node) => Solution.GetDocument(node.SyntaxTree)!.Project;
+
     public SemanticModel GetModel(SyntaxNode node) => Application.GetSemanticModel(node.SyntaxTree);
 
     public IOperation? GetOperation(SyntaxNode node) => GetModel(node).GetOperation(node, CancellationToken);

@@ -2,17 +2,16 @@ using Microsoft.CodeAnalysis.CodeActions;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>The base class of code fixes. A diagnostic has a safe edit, an unsafe edit with a reason, or none.</summary>
+/// <summary>The base class of code fixes. A diagnostic has edits that are safe, or unsafe for a reason, or it has none.</summary>
 /// <param name="rules">The IDs of the rules that the provider fixes.</param>
 public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
 {
-    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
+    private const string AmbiguousNameError = "CS0104";
 
-    /// <summary>
-    /// Another fix that an editor also offers, or null. If it were registered for the same rule, <c>dotnet format</c> would report
-    /// that it cannot fix the rule.
-    /// </summary>
-    private protected virtual SpofCodeFix? Alternative => null;
+    /// <summary>The errors for a name, a namespace or a member that is not found. A new package, or the helper of another edit, causes them.</summary>
+    private static readonly string[] MissingSymbolErrors = ["CS0103", "CS0234", "CS0246", "CS1061", "CS1929"];
+
+    public sealed override ImmutableArray<string> FixableDiagnosticIds { get; } = ImmutableArray.Create(rules);
 
     /// <summary>Returns the provider that applies the safe edits in a scope.</summary>
     public sealed override FixAllProvider GetFixAllProvider() => SpofFixAllProvider.Instance;
@@ -22,28 +21,57 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         foreach (var diagnostic in context.Diagnostics.Where(diagnostic => diagnostic.Location.IsInSource))
         {
             var fix = await FixContext.CreateAsync(context.Document, diagnostic, context.CancellationToken).ConfigureAwait(false);
-            if (await FindEditAsync(fix).ConfigureAwait(false) is not { Refusal: null } edit)
+            foreach (var candidate in await CreateEditsAsync(fix).ConfigureAwait(false))
             {
-                continue;
+                if (await CheckAsync(candidate, fix).ConfigureAwait(false) is { Refusal: null } edit)
+                {
+                    // An editor offers Fix All only for an action that has an equivalence key.
+                    var key = edit.UnsafeReason is null ? SpofFixAllProvider.EquivalenceKey : null;
+
+                    // Some editors drop the change of the project file, so the title names the package.
+                    var packages = edit.Changes.OfType<NewPackage>().Select(package => $" (needs {package.Id})").Distinct();
+                    var title =
+                        edit.Title
+                        + string.Concat(packages)
+                        + (edit.UnsafeReason is null ? "" : $". Unsafe: {edit.UnsafeReason}");
+                    var action = CodeAction.Create(
+                        title,
+                        _ => Task.FromResult(SourceChange.Apply(fix.Solution, edit.Changes)),
+                        key
+                    );
+                    context.RegisterCodeFix(action, diagnostic);
+                }
             }
-
-            // An editor offers Fix All only for an action that has an equivalence key.
-            var key = edit.UnsafeReason is null ? SpofFixAllProvider.EquivalenceKey : null;
-            var title = edit.UnsafeReason is null ? edit.Title : $"{edit.Title}. Unsafe: {edit.UnsafeReason}";
-            var action = CodeAction.Create(title, _ => Task.FromResult(SourceChange.Apply(fix.Solution, edit.Changes)), key);
-            context.RegisterCodeFix(action, diagnostic);
-        }
-
-        if (Alternative is not null)
-        {
-            await Alternative.RegisterCodeFixesAsync(context).ConfigureAwait(false);
         }
     }
 
-    /// <summary>Returns the edit for a diagnostic; null if there is none. One that would add a compiler error is refused.</summary>
+    /// <summary>Returns the first safe edit for a diagnostic, or else the first that needs no choice of the owner; otherwise null.</summary>
     internal async Task<CodeEdit?> FindEditAsync(FixContext context)
     {
-        var edit = await CreateEditAsync(context).ConfigureAwait(false);
+        CodeEdit? refused = null;
+        var candidates = await CreateEditsAsync(context).ConfigureAwait(false);
+        foreach (
+            var candidate in candidates.Where(edit => edit?.IsAlternative != true).OrderBy(edit => edit?.UnsafeReason is not null)
+        )
+        {
+            var edit = await CheckAsync(candidate, context).ConfigureAwait(false);
+            if (edit is { Refusal: null })
+            {
+                return edit;
+            }
+
+            refused ??= edit;
+        }
+
+        return refused;
+    }
+
+    /// <summary>Creates the edits for a diagnostic, in the order of the light bulb menu. Null elements are ignored.</summary>
+    private protected abstract ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context);
+
+    /// <summary>Returns null for an edit that changes nothing or a generated file, and a refusal for one that adds a compiler error.</summary>
+    private static async Task<CodeEdit?> CheckAsync(CodeEdit? edit, FixContext context)
+    {
         if (edit is not { Changes.Count: > 0 })
         {
             return edit?.Refusal is null ? null : edit;
@@ -58,34 +86,58 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             return null;
         }
 
+        var helpers = edit.Changes.Select(change => change.Helper?.Name).OfType<string>().ToList();
+        var isIncomplete =
+            edit.Changes.Any(change => change is NewPackage) || context.PlannedChanges.Any(change => change.Helper is not null);
         var changed = SourceChange.Apply(context.Solution, edit.Changes);
         var projects = changed.GetChanges(context.Solution).GetProjectChanges();
         foreach (var id in projects.SelectMany(project => project.GetChangedDocuments().Concat(project.GetAddedDocuments())))
         {
             var before = await GetErrorsAsync(context.Solution.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
             var after = await GetErrorsAsync(changed.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
-            if (after.Count > before.Count)
+            if (
+                after.Find(error => !(isIncomplete && IsExpected(error)) && Count(after, error) > Count(before, error)) is
+                { } added
+            )
             {
-                var error = after.First(code => after.Count(code.Equals) > before.Count(code.Equals));
                 return CodeEdit.Refuse(
-                    $"The edit would not compile ({error} in {changed.GetDocument(id)!.Name}). If packages are missing, restore them and try again."
+                    $"The edit would not compile ({added.Id} in {changed.GetDocument(id)!.Name}). If packages are missing or old, restore or update them."
                 );
             }
         }
 
-        return edit;
+        var manual = edit
+            .Changes.OfType<NewPackage>()
+            .FirstOrDefault(package => !new ProjectFiles(context.Solution.GetProject(package.Project)!).CanChange);
+        return manual is null
+            ? edit
+            : edit with
+            {
+                UnsafeReason = $"You must add the package {manual.Id} {manual.Version}. {edit.UnsafeReason}".TrimEnd(),
+            };
+
+        static int Count(List<Diagnostic> errors, Diagnostic error) => errors.Count(other => other.Id == error.Id);
+
+        // A missing type causes further errors in a helper class, but no ambiguity.
+        bool IsExpected(Diagnostic error) =>
+            MissingSymbolErrors.Contains(error.Id)
+            || (
+                error.Id != AmbiguousNameError
+                && error
+                    .Location.SourceTree!.GetRoot()
+                    .FindNode(error.Location.SourceSpan)
+                    .FirstAncestorOrSelf<ClassDeclarationSyntax>()
+                    is { } type
+                && helpers.Contains(type.Identifier.ValueText)
+            );
     }
 
-    /// <summary>Creates the edit for a diagnostic, or returns null.</summary>
-    private protected abstract ValueTask<CodeEdit?> CreateEditAsync(FixContext context);
-
-    private static async Task<List<string>> GetErrorsAsync(Document? document, CancellationToken cancellationToken)
+    private static async Task<List<Diagnostic>> GetErrorsAsync(Document? document, CancellationToken cancellationToken)
     {
         var model = document is null ? null : await document.GetSemanticModelAsync(cancellationToken).ConfigureAwait(false);
         return model
             ?.GetDiagnostics(cancellationToken: cancellationToken)
             .Where(d => d.Severity == DiagnosticSeverity.Error)
-            .Select(d => d.Id)
             .ToList()
             ?? [];
     }

@@ -16,11 +16,14 @@ internal sealed class SpofFixAllProvider : FixAllProvider
     public override async Task<CodeAction?> GetFixAsync(FixAllContext fixAllContext)
     {
         var provider = (SpofCodeFix)fixAllContext.CodeFixProvider;
+
+        // A program reuses the helper classes of its libraries.
+        var projects = fixAllContext.Solution.GetProjectDependencyGraph().GetTopologicallySortedProjects().ToList();
         var diagnostics =
             from diagnostic in await GetDiagnosticsInScopeAsync(fixAllContext).ConfigureAwait(false)
             let document = fixAllContext.Solution.GetDocument(diagnostic.Location.SourceTree)
             where document is not null && provider.FixableDiagnosticIds.Contains(diagnostic.Id)
-            orderby document.FilePath, diagnostic.Location.SourceSpan
+            orderby projects.IndexOf(document.Project.Id), document.FilePath, diagnostic.Location.SourceSpan
             select (document, diagnostic);
         var changes = new List<SourceChange>();
         foreach (var (document, diagnostic) in diagnostics)

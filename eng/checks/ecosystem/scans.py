@@ -1,8 +1,10 @@
 """Runs scans, and stores and loads their results."""
+import concurrent.futures
 import dataclasses
 import gzip
 import hashlib
 import json
+import multiprocessing
 import shutil
 import tempfile
 from pathlib import Path
@@ -64,7 +66,9 @@ class Scan:
             remarks = self._checkout.prepare(clones)
             record = dataclasses.replace(self._run_tool(timeout), remarks=remarks)
             if not record.failure:
-                record.violations = self._find_disagreements(record.screen, timeout)
+                # A process of its own reads the result, because each later scan would inherit its peak memory.
+                with concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as reader:
+                    record.violations = reader.submit(self._find_disagreements, record.screen, timeout).result()
             self._build.verify_unchanged()
         except (CheckError, OSError) as error:
             record = Result(failure=str(error), was_started=False)

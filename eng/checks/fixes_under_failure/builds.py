@@ -11,7 +11,7 @@ from .processes import REPOSITORY, SetupError, run_command
 
 SOURCES = REPOSITORY / "eng" / "checks" / "fixes_under_failure"
 UNSAFE_RULES = ["SPOF4001", "SPOF4004"]
-HELPERS = ["HttpRetryHandler.cs", "NpgsqlFailover.cs", "NpgsqlFailoverInterceptor.cs"]
+HELPERS = ["HttpRetries.cs", "NpgsqlRetryInterceptor.cs"]
 PACKAGE_REFERENCE = """<Project>
   <PropertyGroup>
     <RestoreAdditionalProjectSources>{folder}/feed</RestoreAdditionalProjectSources>
@@ -79,6 +79,7 @@ def build_before_and_after(package, tool, folder):
     fallback = source / "WithoutFallback.cs"
     fallback.write_text(insert_examples(fallback.read_text().replace("// {{", "{{")))
     run_command(["dotnet", "format", "analyzers", "--no-restore"], source)
+    run_command(["dotnet", "restore"], source)
     for rule in UNSAFE_RULES:
         run_command([tool, "fix", rule, "--notes", "--unsafe", "--write"], source)
     return before, build_fixed_program(source, folder / "after")

@@ -112,7 +112,7 @@ def refuse_connections(run, key, address):
     with serve_http(port, delay=11):
         run.require_ok()
     pending = run.background.submit(run.request)
-    time.sleep(3)
+    time.sleep(2)
     with serve_http(port) as requests:
         response = pending.result()
     return response if len(requests) == int(response == OK) else f"{len(requests)} requests arrived"

@@ -60,7 +60,6 @@ def promote_standby(run):
     run.start_program("ConnectionStrings:HostList", addresses)
 
     def promote():
-        # If the health check waited for the database, it would outlast the wait of the orders.
         run.require_ok("/is-down")
         run_postgres_tool(run, "pg_ctl", "promote", "-D", "standby")
 

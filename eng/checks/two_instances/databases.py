@@ -1,6 +1,5 @@
 """Starts a server with the empty database 'hotel', and sets the connection string 'Hotel' of a pair."""
 import collections
-import getpass
 
 from ..fixes_under_failure import servers
 from ..fixes_under_failure.processes import LOOPBACK, POSTGRES_OWNER, find_free_ports, run_command
@@ -32,18 +31,6 @@ def start_postgres(pair, has_pooler=False):
 
 def start_pooled_postgres(pair):
     return start_postgres(pair, has_pooler=True)
-
-
-def start_mariadb(pair):
-    """The program must create the database itself."""
-    [port] = find_free_ports(1)
-    options = ["--no-defaults", f"--datadir={pair.folder}/data", f"--user={getpass.getuser()}"]
-    run_command(["mariadb-install-db", *options, "--auth-root-authentication-method=normal"], pair.folder)
-    process = pair.start_process(["mariadbd", *options, f"--bind-address={LOOPBACK}", f"--port={port}", f"--socket={pair.folder}/socket"])
-    process.wait_for("ready for connections")
-    client = ["mariadb", "--no-defaults", "-h", LOOPBACK, "-P", str(port), "-u", "root", "hotel", "-Ne"]
-    pair.settings[SETTING] = f"Server={LOOPBACK};Port={port};Database=hotel;User=root"
-    return Database(process, lambda sql: run_command([*client, sql.replace('"', "`")], pair.folder).strip())
 
 
 def start_redis(pair):

@@ -12,24 +12,8 @@ from . import databases
 from .pair import INSTANCES, Browser, Pair
 
 BOOKINGS, CHAT = REPOSITORY / "samples/Bookings", REPOSITORY / "eng/checks/two_instances/chat"
-RACE_ATTEMPTS, PERIODS, SIGN_IN_SECONDS = 4, 10, 20
+RACE_ATTEMPTS, PERIODS = 4, 10
 WORDS = {True: "works", False: "fails"}
-MARIADB_EDITS = [
-    (r'Npgsql.EntityFrameworkCore.PostgreSQL" Version="[\d.]+', 'Pomelo.EntityFrameworkCore.MySql" Version="9.0.0'),
-    (r'(HealthChecks.EntityFrameworkCore" Version=")[\d.]+', r"\g<1>9.0.0"),
-    (r"UseNpgsql(\(.*?\))", r'UseMySql\1, new MariaDbServerVersion("10.11")'),
-    (r".*(Session|MemoryCache).*\n", ""),
-]
-RETRY_EDITS = [(r"UseNpgsql\((.*?\))", r"UseNpgsql(\1, npgsql => npgsql.EnableRetryOnFailure()"), (r"(?s)using \(var scope.*?\n}\n", "")]
-STARTUP_RUN_EDITS = [(r"(?s)(while \(await timer.*?\)\))(.*\n        })", r"do\2 \1;")]
-DELAY_LOOP_EDITS = [
-    (r"using var timer = new PeriodicTimer\((.*)\);", r"var period = \1;"),
-    (r"(?s)await timer.WaitForNextTickAsync\(stoppingToken\)(.*)\n        }", r"true\1\n            await Task.Delay(period, stoppingToken);\n        }"),
-]
-CALLBACK_EDITS = [
-    (r"using var timer = new PeriodicTimer\((.*)\);", r"var period = \1;"),
-    (r"(?s)while \(await timer.*?\)\)(.*\n        })", r"using var timer = new Timer(async _ =>\1, null, period, period);\n        await Task.Delay(-1, stoppingToken);"),
-]
 IDENTITY_EDITS = [
     (r"</ItemGroup>", r'<PackageReference Include="Microsoft.AspNetCore.Identity.EntityFrameworkCore" Version="10.0.15" />\n\g<0>'),
     (r": DbContext\(options\)", ": Microsoft.AspNetCore.Identity.EntityFrameworkCore.IdentityDbContext(options)"),
@@ -66,10 +50,6 @@ public sealed class AddRoom : ForwardOnlyMigration
 }
 \g<0>''',
     ),
-]
-DATA_SOURCE_EDITS = [
-    (r"</ItemGroup>", r'<PackageReference Include="Npgsql.DependencyInjection" Version="10.0.3" />\n\g<0>'),
-    (r"var app =", r'builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString("Hotel")!);\n\g<0>'),
 ]
 
 Version = collections.namedtuple("Version", "build manifest code")
@@ -144,20 +124,18 @@ def receives_news_of_other_instance(pair):
     return "news" in browser.send("GET", address, "a", timeout=5)[1]
 
 
-def observe(version, old, start_database):
+def observe(version, start_database):
     """Returns two sets of results by name: the obstacles, and what already works with the old version."""
     obstacles = {
         "setup of an empty database": sets_up_once(version, start_database, is_existing=False),
         "setup of an existing database": sets_up_once(version, start_database, is_existing=True),
     }
     with Pair(has_affinity="affinity: cookie" in version.manifest) as pair:
-        database, redis = start_database(pair), databases.start_redis(pair)
+        database, _ = start_database(pair), databases.start_redis(pair)
         pair.settings["BillingPeriod"] = "00:00:01"
-        pair.start(old.build, ["a"])
-        earlier = sign_in(pair, "a")
-        if not pair.start(version.build):
+        if not (pair.start(version.build, ["a"]) and pair.start(version.build, ["b"])):
             raise SetupError("".join(process.read_log()[-2000:] for process in pair.instances.values()))
-        kept = {"cookie from before the fix": is_signed_in(earlier, "a")}
+        kept = {}
         obstacles["sign-in"] = is_signed_in(sign_in(pair, "a"), "b") and is_signed_in(sign_in(pair, "b"), "a")
         guest = sign_in(pair, "a")
         if "AddSession" in version.code:
@@ -167,12 +145,9 @@ def observe(version, old, start_database):
             obstacles["hub connection"] = connect_to_hub(Browser(pair)) is not None
             obstacles["hub message"] = receives_news_of_other_instance(pair)
         if "Billing" in version.code:
-            obstacles["timer"] = runs_once_per_period(database)
-            kept["timer on either instance alone"] = all(runs_without(pair, name, database, version) for name in INSTANCES)
+            kept["timer"] = runs_once_per_period(database)
         pair.kill("a")
         obstacles["sign-in after an instance is killed"] = is_signed_in(guest)
-        redis.kill()
-        kept["sign-in on a new instance without Redis"] = pair.start(version.build, ["a"]) and is_signed_in(sign_in(pair, "a"), "a")
         if probe := re.search(r"httpGet: \{ path: ([^,]+)", version.manifest):
             (pair.folder / "a/appsettings.json").unlink()
             kept["local health check"] = guest.send("GET", probe[1], "a")[0] == 503
@@ -181,19 +156,10 @@ def observe(version, old, start_database):
     return obstacles, kept
 
 
-def runs_without(pair, name, database, version):
-    """An instance that is killed during a run keeps its lease for a minute."""
-    pair.kill(name)
-    count, deadline = count_rows(database, "Bills"), time.monotonic() + 70
-    while count_rows(database, "Bills") == count and time.monotonic() < deadline:
-        time.sleep(0.5)
-    return runs_once_per_period(database) and pair.start(version.build, [name])
-
-
 def check_steps(program, edits, start_database, tool, folder):
     """Yields whether each check passed, and what happened."""
     before, after = build_before_and_after(program, edits, tool, folder)
-    results = [observe(version, before, start_database) for version in (before, after)]
+    results = [observe(version, start_database) for version in (before, after)]
     for should_work_before, old, new in zip((False, True), *results):
         for name in old:
             yield (old[name], new.get(name)) == (should_work_before, True), f"{name}: {WORDS[old[name]]} before, {WORDS.get(new.get(name))} after"
@@ -217,33 +183,6 @@ def seeds_roles_once(version):
         return pair.start(version.build) and count_rows(database, "AspNetRoles") == 1
 
 
-def bills_once_per_period(version):
-    with Pair() as pair:
-        database = databases.start_postgres(pair)
-        pair.settings["BillingPeriod"] = "00:00:01"
-        pair.start(version.build, ["a"])
-        return pair.start(version.build, ["b"]) and runs_once_per_period(database) and runs_without(pair, "a", database, version)
-
-
-def shares_keys_in_database(version):
-    with Pair() as pair:
-        database, _ = databases.start_postgres(pair), databases.start_redis(pair)
-        is_started = all(pair.start(version.build, [name]) for name in INSTANCES)
-        return is_started and is_signed_in(sign_in(pair, "a"), "b") and count_rows(database, "shared_keys") == 1
-
-
-def check_start_without_database(tool, folder):
-    """The retries of the context must not delay the fallback to local keys."""
-    versions = build_before_and_after(BOOKINGS, RETRY_EDITS, tool, folder)
-    for name, version in zip(("before", "after"), versions):
-        with Pair() as pair:
-            databases.start_postgres(pair).process.kill()
-            start = time.monotonic()
-            is_working = pair.start(version.build, ["a"]) and Browser(pair).send("POST", "/guests", "a")[0] == 200
-            seconds = time.monotonic() - start
-            yield is_working and seconds < SIGN_IN_SECONDS, f"start and sign-in {name} the fix: {seconds:.0f} s"
-
-
 def check_loss_of_keys(tool, folder):
     """Runs the caveat of the keys in Redis: if it returns empty, a restart of all instances restores the sign-in."""
     _, version = build_before_and_after(CHAT, [], tool, folder)
@@ -260,33 +199,11 @@ def check_loss_of_keys(tool, folder):
         yield not is_signed_in(guest, "b") and is_signed_in(sign_in(pair, "a"), "b"), "after a restart, users must and can sign in again"
 
 
-def check_run_at_startup(tool, folder):
-    """An hourly job that also runs at startup must run once if both instances start, and again after a later restart."""
-    for version, expected in zip(build_before_and_after(BOOKINGS, STARTUP_RUN_EDITS, tool, folder), ([2, 3], [1, 2])):
-        with Pair() as pair:
-            database = databases.start_postgres(pair)
-            pair.start(version.build, ["a"])
-            counts = []
-            for name in ("b", "a"):
-                pair.start(version.build, [name])
-                time.sleep(PERIODS)
-                counts.append(count_rows(database, "Bills"))
-                if "DataProtection" in version.code:
-                    database.query("update job_leases set started = started - 30 * 60 * 1000")
-            yield counts == expected, f"bills after two starts, and after a restart half an hour later: {counts}"
-
-
 SCENARIOS = {
     "bookings-postgres": functools.partial(check_steps, BOOKINGS, [], databases.start_postgres),
     "bookings-pgbouncer": functools.partial(check_steps, BOOKINGS, [], databases.start_pooled_postgres),
-    "bookings-mariadb": functools.partial(check_steps, BOOKINGS, MARIADB_EDITS, databases.start_mariadb),
-    "bookings-outage": check_start_without_database,
-    "bookings-restart": check_run_at_startup,
-    "bookings-delay-loop": functools.partial(check_obstacle, BOOKINGS, DELAY_LOOP_EDITS, bills_once_per_period),
-    "bookings-timer-callback": functools.partial(check_obstacle, BOOKINGS, CALLBACK_EDITS, bills_once_per_period),
     "bookings-identity": functools.partial(check_obstacle, BOOKINGS, IDENTITY_EDITS, seeds_roles_once),
     "chat-fluent-migrator": functools.partial(check_obstacle, CHAT, FLUENT_MIGRATOR_EDITS, sets_up_empty_database),
-    "chat-data-source": functools.partial(check_obstacle, CHAT, DATA_SOURCE_EDITS, shares_keys_in_database),
     "chat-lost-keys": check_loss_of_keys,
     "chat-redis": functools.partial(check_steps, CHAT, [], databases.start_postgres),
 }

@@ -1,6 +1,6 @@
 namespace Bookings;
 
-/// <summary>Issues one bill in each period.</summary>
+/// <summary>Issues one bill in each period. The period is its key, so it does not matter how many instances run.</summary>
 public sealed class Billing(IServiceScopeFactory scopes, IConfiguration configuration, ILogger<Billing> logger)
     : BackgroundService
 {
@@ -13,8 +13,11 @@ public sealed class Billing(IServiceScopeFactory scopes, IConfiguration configur
             {
                 await using var scope = scopes.CreateAsyncScope();
                 var hotel = scope.ServiceProvider.GetRequiredService<Hotel>();
-                hotel.Bills.Add(new() { IssuedAt = DateTime.UtcNow });
-                await hotel.SaveChangesAsync(stoppingToken);
+                var period = DateTime.UtcNow.Ticks / timer.Period.Ticks;
+                await hotel.Database.ExecuteSqlAsync(
+                    $"""INSERT INTO "Bills" VALUES ({period}, now()) ON CONFLICT DO NOTHING""",
+                    stoppingToken
+                );
             }
             catch (Exception error) when (error is not OperationCanceledException)
             {

@@ -18,7 +18,7 @@ public sealed class Room
 
 public sealed class Bill
 {
-    public int Id { get; set; }
+    public long Id { get; set; }
 
     public DateTime IssuedAt { get; set; }
 }

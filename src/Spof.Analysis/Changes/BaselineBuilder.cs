@@ -1,5 +1,4 @@
 using Spof.Analysis.Rules;
-using Spof.Shared;
 
 namespace Spof.Analysis.Changes;
 

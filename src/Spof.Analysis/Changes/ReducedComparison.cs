@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Analysis.Changes;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Analysis.Findings;
 
 /// <summary>Adds the other side to a finding that defeats a property of a server, such as a standby or its minor use.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 

@@ -1,5 +1,4 @@
 using Spof.Libraries;
-using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 

@@ -1,7 +1,5 @@
 using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
-using Spof.Analysis.Ranking;
-using Spof.Shared;
 
 namespace Spof.Analysis.Premises;
 

@@ -1,5 +1,4 @@
 using Spof.Analysis.Findings;
-using Spof.Shared;
 
 namespace Spof.Analysis.Severity;
 

@@ -1,5 +1,3 @@
-using Spof.Analysis.Findings;
-
 namespace Spof.Analysis.Severity;
 
 /// <summary>

@@ -31,9 +31,6 @@ internal static class BundledLibraries
         File.ReadLines(IndexPath).Select(ParseIndexLine).ToLookup(l => l.Id, StringComparer.OrdinalIgnoreCase)
     );
 
-    /// <summary>Returns the highest bundled version of a package; null if it is not bundled.</summary>
-    public static NuGetVersion? FindLatestVersion(string id) => LibrariesById.Value[id].Max(library => library.Version);
-
     /// <summary>Returns the bundled libraries that replace the missing packages, including their dependencies.</summary>
     /// <param name="missing">The packages that were not found.</param>
     /// <param name="isPresent">Returns true for the ID of a package that was found and must not be replaced.</param>

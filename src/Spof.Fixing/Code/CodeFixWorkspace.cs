@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Code;
+using Spof.Code.Projects;
 using Spof.Files;
 using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
@@ -8,20 +10,22 @@ using SpofAnalyzers.Rules;
 namespace Spof.Fixing.Code;
 
 /// <summary>Presents the scanned projects to a code fix, as an IDE would.</summary>
-internal sealed class CodeFixWorkspace : IDisposable
+internal sealed partial class CodeFixWorkspace : IDisposable
 {
     private readonly AdhocWorkspace _workspace = new(CodeFixHost.Services);
     private readonly Dictionary<Compilation, ProjectId> _projectIds;
     private readonly ScanRoot _root;
+    private readonly Func<string, string?> _readText;
 
-    /// <summary>Creates a workspace with the sources, settings files and references of the compiled projects.</summary>
-    public CodeFixWorkspace(IEnumerable<ProjectAnalysisState> projects, ScanRoot root)
+    /// <summary>Creates a workspace with the sources, settings files, project files and references of the compiled projects.</summary>
+    public CodeFixWorkspace(IEnumerable<ProjectAnalysisState> projects, ScanRoot root, Func<string, string?> readText)
     {
         var editable = projects
             .Where(project => project is { CanAnalyze: true, File.IsDecompiled: false, Compilation.SyntaxTrees.IsEmpty: false })
             .DistinctBy(project => project.Compilation)
             .ToList();
         _root = root;
+        _readText = readText;
         _projectIds = editable.ToDictionary(Compilation (project) => project.Compilation!, _ => ProjectId.CreateNewId());
         _workspace.AddSolution(
             SolutionInfo.Create(SolutionId.CreateNewId(), VersionStamp.Default, projects: editable.Select(CreateProject))
@@ -55,20 +59,22 @@ internal sealed class CodeFixWorkspace : IDisposable
         var texts = new List<FileChange>();
         foreach (var changes in changed.GetChanges(solution).GetProjectChanges())
         {
-            foreach (var id in changes.GetChangedDocuments().Concat(changes.GetAddedDocuments()))
+            var documents = changes.GetChangedDocuments().Concat(changes.GetChangedAdditionalDocuments());
+            foreach (var id in documents.Concat(changes.GetAddedDocuments()))
             {
-                var before = solution.GetDocument(id) is { } original ? $"{await original.GetTextAsync(cancellationToken)}" : "";
-                var after = changed.GetDocument(id)!;
+                var original = solution.GetDocument(id) ?? solution.GetAdditionalDocument(id);
+                var before = original is null ? "" : $"{await original.GetTextAsync(cancellationToken)}";
+                var after = changed.GetDocument(id) ?? changed.GetAdditionalDocument(id)!;
                 texts.Add(
                     new(after.FilePath!.Replace('\\', '/'), before, $"{await after.GetTextAsync(cancellationToken)}")
                     {
-                        IsNewFile = !solution.ContainsDocument(id),
+                        IsNewFile = original is null,
                     }
                 );
             }
         }
 
-        return (edit, texts);
+        return (edit, [.. texts.DistinctBy(text => text.Path)]);
     }
 
     public void Dispose() => _workspace.Dispose();
@@ -93,9 +99,30 @@ internal sealed class CodeFixWorkspace : IDisposable
             documents: compilation.SyntaxTrees.Select(tree => CreateDocument(id, tree.FilePath, tree.GetText())),
             projectReferences: libraries.Select(library => new ProjectReference(_projectIds[library.Compilation])),
             metadataReferences: compilation.References.Except(libraries),
-            additionalDocuments: state.Configuration.Texts.Select(file => CreateDocument(id, file.Path, file.Text))
+            additionalDocuments: state
+                .Configuration.Texts.Concat(ReadProjectFiles(state.File))
+                .Select(file => CreateDocument(id, file.Path, file.Text))
         );
     }
+
+    /// <summary>Returns the project file, and the file that manages its package versions unless it states them itself.</summary>
+    private IEnumerable<(string Path, SourceText Text)> ReadProjectFiles(ProjectFile project)
+    {
+        string?[] paths = [project.Path, _root.FindFileAbove(ProjectFiles.CentralFileName, project.Directory)];
+        var files = (
+            from path in paths.OfType<string>().Select(_root.GetRelativePath)
+            let text = _readText(path)
+            where text is not null
+            select (path, Text: SourceText.From(text))
+        ).ToList();
+        var texts = string.Concat(files.Select(file => file.Text));
+        var isCentral =
+            texts.Contains("<PackageVersion ", StringComparison.Ordinal) && !GetCentralManagementOffRegex().IsMatch(texts);
+        return isCentral ? files : files.Take(1);
+    }
+
+    [GeneratedRegex(@"<ManagePackageVersionsCentrally>\s*false", RegexOptions.IgnoreCase)]
+    private static partial Regex GetCentralManagementOffRegex();
 
     private static DocumentInfo CreateDocument(ProjectId project, string path, SourceText text) =>
         DocumentInfo.Create(

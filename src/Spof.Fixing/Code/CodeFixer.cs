@@ -16,18 +16,13 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
     public static bool HasFix(string? ruleId) => CodeFixCatalog.Find(ruleId) is not null;
 
     /// <summary>Returns the edit that fixes a finding, with the package reference that it needs; null if there is none.</summary>
-    public async Task<ProposedEdit?> ProposeAsync(CodeFindingKey key, CancellationToken cancellationToken) =>
-        CodeFixCatalog.Find(key.RuleId) is { } entry
-            ? await ProposeAsync(entry, key, mayAddPackage: true, cancellationToken)
-            : null;
-
-    private async Task<ProposedEdit?> ProposeAsync(
-        CodeFixEntry entry,
-        CodeFindingKey key,
-        bool mayAddPackage,
-        CancellationToken cancellationToken
-    )
+    public async Task<ProposedEdit?> ProposeAsync(CodeFindingKey key, CancellationToken cancellationToken)
     {
+        if (CodeFixCatalog.Find(key.RuleId) is not { } entry)
+        {
+            return null;
+        }
+
         var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
         if (await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding))
         {
@@ -39,39 +34,13 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
             return ProposedEdit.Refuse(update, key.At);
         }
 
-        using var workspace = new CodeFixWorkspace(run.Projects, _root);
+        using var workspace = new CodeFixWorkspace(run.Projects, _root, readText);
         if (await workspace.FindEditAsync(entry.Provider, project, finding, cancellationToken) is not var (edit, texts))
         {
             return null;
         }
 
-        if (edit.Refusal is null)
-        {
-            return Convert(edit, texts, run.Projects);
-        }
-
-        var changes =
-            edit.MissingPackage is { } id && mayAddPackage
-                ? new PackageReferenceEditor(_root, project.File, readText).Add(
-                    id,
-                    run.Projects.SelectMany(other => other.File.Packages)
-                )
-                : [];
-        if (changes.IsEmpty)
-        {
-            return ProposedEdit.Refuse(edit.Refusal, key.At);
-        }
-
-        var files = UnsavedFiles.Extend(
-            changes.Select(change => KeyValuePair.Create(Path.GetFullPath(change.Path, _root.Folder), change.After))
-        );
-        var withPackage = await files.RunAsync(() => ProposeAsync(entry, key, mayAddPackage: false, cancellationToken));
-        return withPackage is not { Refusal: null }
-            ? withPackage
-            : withPackage with
-            {
-                Changes = withPackage.Changes.AddRange(changes),
-            };
+        return edit.Refusal is null ? Convert(edit, texts, run.Projects) : ProposedEdit.Refuse(edit.Refusal, key.At);
     }
 
     private ProposedEdit? Convert(CodeEdit edit, List<FileChange> texts, IEnumerable<ProjectAnalysisState> projects)

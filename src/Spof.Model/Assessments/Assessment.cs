@@ -268,7 +268,6 @@ public sealed record Finding
     }
 
     /// <inheritdoc cref="CodeFinding.Consequence"/>
-    [JsonIgnore]
     public string? Consequence { get; init; }
 
     /// <summary>The <see cref="Statement"/> without the <see cref="Consequence"/>.</summary>

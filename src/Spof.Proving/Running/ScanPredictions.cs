@@ -1,7 +1,6 @@
 using Spof.Analysis;
 using Spof.Libraries;
 using Spof.Proving.Planning;
-using Spof.Shared;
 
 namespace Spof.Proving.Running;
 

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Reporting;
 
 /// <summary>Describes the causes and the fix of a failure mode in the few words that fit into a cell.</summary>

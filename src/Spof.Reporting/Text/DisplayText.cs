@@ -1,6 +1,5 @@
 using System.Globalization;
 using Spof.Analysis;
-using Spof.Shared;
 
 namespace Spof.Reporting;
 

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Reporting;
 
 /// <summary>Writes a scan result for the terminal: the inputs, the outcome, the ranked findings and the coverage.</summary>

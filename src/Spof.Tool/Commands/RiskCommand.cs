@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Files;
-using Spof.Shared;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;

@@ -12,7 +12,7 @@ public sealed class RemoteLivenessCheckCodeFix() : SpofCodeFix(RuleIds.RemoteLiv
 {
     private const string NewPath = "/livez";
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {

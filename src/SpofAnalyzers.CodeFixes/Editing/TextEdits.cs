@@ -72,6 +72,23 @@ internal static class TextEdits
         return [Replace(target.SyntaxTree, gap, keptText + opening), closing];
     }
 
+    /// <summary>Adds a member to a class, after its last property if it has one.</summary>
+    public static Replacement AddMember(ClassDeclarationSyntax type, string member)
+    {
+        if ((type.Members.LastOrDefault(other => other is PropertyDeclarationSyntax) ?? type.Members.LastOrDefault()) is { } last)
+        {
+            return InsertLinesAfter(last, member);
+        }
+
+        var outer = GetIndentation(type);
+        var start = (type.OpenBraceToken == default ? type.SemicolonToken : type.OpenBraceToken).GetPreviousToken().Span.End;
+        return Replace(
+            type.SyntaxTree,
+            TextSpan.FromBounds(start, type.Span.End),
+            $"\n{outer}{{\n{Indent(outer)}{member}\n{outer}}}"
+        );
+    }
+
     /// <summary>Inserts lines before a statement of a block, at its indentation.</summary>
     public static Replacement InsertLinesBefore(SyntaxNode statement, params string[] lines) =>
         Prepend(statement, string.Concat(lines.Select(line => $"{line}\n{GetIndentation(statement)}")));
@@ -88,17 +105,42 @@ internal static class TextEdits
         return Insert(statement.SyntaxTree, end, string.Concat(lines.Select(line => $"\n{GetIndentation(statement)}{line}")));
     }
 
-    /// <summary>Imports the namespace of a type into the file of a node; returns nothing if the type is already in scope.</summary>
-    public static IEnumerable<SourceChange> Import(string namespaceName, string typeName, SyntaxNode node, SemanticModel model)
+    /// <summary>Imports namespaces into the file of a node, in alphabetical order, unless they are in scope.</summary>
+    public static IEnumerable<Replacement> Import(SyntaxNode node, Compilation project, params string[] namespaces)
     {
-        var root = node.SyntaxTree.GetRoot();
-        var changed = UsingDirectiveEditor.AddUsingIfMissing(root, model, node.SpanStart, namespaceName, typeName);
-        return changed == root
-            ? []
-            : changed
-                .SyntaxTree.GetChanges(node.SyntaxTree)
-                .Select(change => Replace(node.SyntaxTree, change.Span, change.NewText!));
+        var root = node.SyntaxTree.GetCompilationUnitRoot();
+        var scopes = node.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().ToList();
+        var enclosing = string.Concat(scopes.Select(scope => $"{scope.Name}."));
+        var usings = root.Usings.Concat(scopes.SelectMany(scope => scope.Usings)).Where(IsPlainImport).ToList();
+        var missing = FindMissingImports(namespaces, project)
+            .Except(usings.Select(import => $"{import.Name}"))
+            .Where(name => name != "" && !enclosing.StartsWith(name + ".", StringComparison.Ordinal));
+        foreach (var name in missing)
+        {
+            var line = $"using {name};";
+            var next = usings.Find(other => string.CompareOrdinal(GetImportOrder($"{other}"), GetImportOrder(line)) > 0);
+            yield return next is not null ? InsertLinesBefore(next, line)
+            : usings.Count > 0 ? InsertLinesAfter(usings[usings.Count - 1], line)
+            : Insert(node.SyntaxTree, root.Usings.LastOrDefault()?.FullSpan.End ?? FindEndOfHeader(root), line + "\n");
+        }
     }
+
+    /// <summary>Returns the namespaces that a project does not import globally, in the order of using directives.</summary>
+    public static IEnumerable<string> FindMissingImports(string[] namespaces, Compilation project) =>
+        namespaces
+            .Except(
+                from tree in project.SyntaxTrees
+                from import in tree.GetCompilationUnitRoot().Usings
+                where import.GlobalKeyword != default && import is { Alias: null, StaticKeyword.RawKind: 0 }
+                select $"{import.Name}".Replace("global::", "")
+            )
+            .OrderBy(name => GetImportOrder($"using {name};"), StringComparer.Ordinal);
+
+    /// <summary>Returns the key that sorts using directives with <c>System</c> first. Any other text sorts after them.</summary>
+    public static string GetImportOrder(string text) =>
+        text.Trim() is var line && line.StartsWith("using ", StringComparison.Ordinal)
+            ? line.Replace("using System", "using  System").TrimEnd(';')
+            : "~";
 
     /// <summary>Replaces the root of the document. Annotated nodes are simplified and formatted.</summary>
     public static async Task<Replacement> ReplaceRootAsync(FixContext context, SyntaxNode root)
@@ -122,6 +164,17 @@ internal static class TextEdits
 
     /// <summary>Returns the leading whitespace of the line on which a node starts.</summary>
     public static string GetIndentation(SyntaxNode node) => GetIndentation(node.SyntaxTree, node.SpanStart);
+
+    private static bool IsPlainImport(UsingDirectiveSyntax import) =>
+        import is { Alias: null, StaticKeyword.RawKind: 0, GlobalKeyword.RawKind: 0 };
+
+    /// <summary>Returns the position after the comments at the start of a file that an empty line separates from its code.</summary>
+    private static int FindEndOfHeader(SyntaxNode root) =>
+        root.GetLeadingTrivia()
+            .LastOrDefault(trivia =>
+                trivia.IsKind(SyntaxKind.EndOfLineTrivia) && trivia.GetLocation().GetLineSpan().StartLinePosition.Character == 0
+            )
+            .Span.End;
 
     private static string GetIndentation(SyntaxTree tree, int position) =>
         string.Concat(tree.GetText().Lines.GetLineFromPosition(position).ToString().TakeWhile(char.IsWhiteSpace));

@@ -31,7 +31,7 @@ internal static class AddressKeys
         }
 
         // Code that binds a section, or computes a key in it, may read any of its keys.
-        var section = CodeSnippets.NumberNames(Section).First(name => !IsMentioned($@"{name}(?!\d|(:|__)\w)"));
+        var section = CodeSnippets.NumberNames(Section).First(name => !IsMentioned($@"\b{name}(\b(?!:\w)|__(?!\w))"));
         return $"{section}:{CodeSnippets.NumberNames(CreateName(host)).First(name => !IsMentioned($@"{section}(:|__){name}\b"))}";
 
         bool IsMentioned(string pattern) => texts.Exists(text => Regex.IsMatch(text, pattern, RegexOptions.IgnoreCase));

@@ -10,7 +10,10 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(HardCodedEndpointCodeFix))]
 public sealed class HardCodedEndpointCodeFix() : SpofCodeFix(RuleIds.HardCodedEndpoint, RuleIds.FixedIpAddress)
 {
-    private protected override async ValueTask<CodeEdit?> CreateEditAsync(FixContext context)
+    private protected override async ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) =>
+        [await CreateEditAsync(context).ConfigureAwait(false)];
+
+    private static async Task<CodeEdit?> CreateEditAsync(FixContext context)
     {
         if (context.GetProperty(FindingKeys.Host) is not { } host || FindAddress(host, context) is not { } address)
         {

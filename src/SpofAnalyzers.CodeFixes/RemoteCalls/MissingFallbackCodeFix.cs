@@ -13,7 +13,10 @@ public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.MissingFallba
 {
     private const double ShareOfTimeout = 0.9;
 
-    private protected override async ValueTask<CodeEdit?> CreateEditAsync(FixContext context)
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
+
+    /// <summary>Returns the edit for the registration of a client; null if a fallback cannot be its outermost handler.</summary>
+    internal static CodeEdit? CreateEdit(FixContext context)
     {
         var clients = HttpFacts
             .GetAllClients(context.Application, context.CancellationToken)
@@ -27,7 +30,7 @@ public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.MissingFallba
             || registration.FirstAncestorOrSelf<ExpressionStatementSyntax>()
                 is not { Parent: BlockSyntax or GlobalStatementSyntax } statement
             || statement.SpanStart != registration.SpanStart
-            || ClientTimeouts.FindShortestSeconds(clients, context) is not { } timeout
+            || (client.TimeoutAssignments.Count > 0 && client.TimeoutSeconds is null)
         )
         {
             return null;
@@ -36,9 +39,9 @@ public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.MissingFallba
         var builder = context.FindUnusedName("clientBuilder", statement);
         var failure = context.FindUnusedName("failure", statement);
         var pipeline = context.FindUnusedName("pipeline", statement);
-        var predicates = context.FormatType("Microsoft.Extensions.Http.Resilience.HttpClientResiliencePredicates", statement);
 
         // No handler can replace the exception of HttpClient.Timeout, so the pipeline must time out first.
+        var timeout = client.TimeoutSeconds > 0 ? client.TimeoutSeconds.Value : ClientCallLimits.DefaultTimeoutSeconds;
         var seconds = (timeout * ShareOfTimeout).ToString("0.###", CultureInfo.InvariantCulture);
         var addTimeout =
             client.Resilience.HasTimeout == true
@@ -49,34 +52,20 @@ public sealed class MissingFallbackCodeFix() : SpofCodeFix(RuleIds.MissingFallba
             {{builder}}.AddResilienceHandler("fallback", {{pipeline}} => {{pipeline}}.AddFallback(new()
             {
                 ShouldHandle = {{failure}} => new({{failure}}.Outcome.Exception is ExecutionRejectedException
-                    || {{predicates}}.IsTransient({{failure}}.Outcome)),
+                    || HttpClientResiliencePredicates.IsTransient({{failure}}.Outcome)),
                 // TODO: Return a cached or degraded response. The server may have handled the request.
                 FallbackAction = {{failure}} => new({{failure}}.Outcome),
             }){{addTimeout}})
             """;
         var continuation = statement.Expression == registration ? "" : $";\n{builder}";
-        var text = context
-            .Root.GetText()
-            .WithChanges(
-                TextEdits.Prepend(registration, $"var {builder} = ").Change,
-                TextEdits
-                    .Append(registration, (fallback + continuation).Replace("\n", "\n" + TextEdits.GetIndentation(statement)))
-                    .Change
-            );
-        var root = await context
-            .Model.SyntaxTree.WithChangedText(text)
-            .GetRootAsync(context.CancellationToken)
-            .ConfigureAwait(false);
-        root = UsingDirectiveEditor.AddUsingIfMissing(
-            root,
-            context.Model,
-            statement.SpanStart,
-            "Polly",
-            "ResiliencePipelineBuilder"
+        var added = (fallback + continuation).Replace("\n", "\n" + TextEdits.GetIndentation(statement));
+        var helpers = new HelperWriter(context);
+        helpers.Reference(Package.HttpResilience, statement, ClientPolicies.ResilienceNamespace, "Polly");
+        return helpers.Complete(
+            new("Add a fallback", [TextEdits.Prepend(registration, $"var {builder} = "), TextEdits.Append(registration, added)])
+            {
+                UnsafeReason = "You must write its response.",
+            }
         );
-        return new("Add a fallback", [await TextEdits.ReplaceRootAsync(context, root).ConfigureAwait(false)])
-        {
-            UnsafeReason = "You must write its response.",
-        };
     }
 }

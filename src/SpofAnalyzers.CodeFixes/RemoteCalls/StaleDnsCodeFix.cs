@@ -6,7 +6,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(StaleDnsCodeFix))]
 public sealed class StaleDnsCodeFix() : SpofCodeFix(RuleIds.StaleDns)
 {
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {

@@ -1,13 +1,39 @@
 using Spof.Shared;
+using SpofAnalyzers.Clients;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Fixes SPOF3001 with a handler that only retries, so that the timeouts and exception types stay. It needs no package.</summary>
+/// <summary>Fixes SPOF3001 with Polly: by the policy of the other clients, by safe retries, or as the owner chooses.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(UnprotectedClientCodeFix))]
 public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.UnprotectedClient)
 {
-    private protected override SpofCodeFix Alternative { get; } = new MissingFallbackCodeFix();
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context)
+    {
+        var all = HttpFacts.GetAllClients(context.Application, context.CancellationToken).All;
+        var clients = all.Where(client => client.Registrations.Append(client.Location).Any(IsAtDiagnostic)).ToList();
+        if (clients is not [{ IsGrpc: false } reported, ..])
+        {
+            return new([]);
+        }
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) =>
-        new(context.GetProperty(FindingKeys.DependencyKind) == "grpc" ? null : new RetryHandlerEditor(context).CreateEdit());
+        clients.AddRange(all.Where(other => SharesEdit(reported, other)).Except(clients).ToList());
+        var policies = new ClientPolicies(clients, all, context);
+        return new([
+            policies.FollowConvention(),
+            policies.AddSafeRetries(),
+            policies.AddStandardHandler(),
+            policies.AddSecondEndpoint(),
+            MissingFallbackCodeFix.CreateEdit(context) is { } fallback ? fallback with { IsAlternative = true } : null,
+        ]);
+
+        bool IsAtDiagnostic(Location location) =>
+            location.SourceTree == context.Model.SyntaxTree && location.SourceSpan == context.Diagnostic.Location.SourceSpan;
+    }
+
+    /// <summary>The users of one unregistered name share its handlers. The clients that one class creates share a diagnostic.</summary>
+    private static bool SharesEdit(ClientFact client, ClientFact other) =>
+        client.UnregisteredName is null
+            ? (client.Kind, client.Name, client.Location.SourceTree) == (other.Kind, other.Name, other.Location.SourceTree)
+                && !other.Resilience.IsPresentOrUnknown
+            : client.UnregisteredName == other.UnregisteredName;
 }

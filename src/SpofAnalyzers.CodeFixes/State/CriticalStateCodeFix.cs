@@ -17,7 +17,10 @@ public sealed class CriticalStateCodeFix() : SpofCodeFix(RuleIds.CriticalState)
 
     private static readonly string[] RequiredTypes = [CacheNamespace + ".IDistributedCache", "System.Text.Json.JsonSerializer"];
 
-    private protected override async ValueTask<CodeEdit?> CreateEditAsync(FixContext context)
+    private protected override async ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) =>
+        [await CreateEditAsync(context).ConfigureAwait(false)];
+
+    private static async Task<CodeEdit?> CreateEditAsync(FixContext context)
     {
         var (root, model) = (context.Root, context.Model);
         var cancellationToken = context.CancellationToken;

@@ -26,6 +26,18 @@ internal static class ExistingConnections
             ?? Format(values, node, context);
     }
 
+    /// <summary>Returns the type as which the program registers its only Redis connection; null if there is not exactly one.</summary>
+    public static string? FindRegisteredRedis(SyntaxNode node, FixContext context)
+    {
+        const string Interface = "IConnectionMultiplexer";
+        var types = FindCalls(node, context, "AddSingleton", "AddRedisClient")
+            .Select(call =>
+                call.TargetMethod.Name == "AddRedisClient" ? Interface : call.TargetMethod.TypeArguments.FirstOrDefault()?.Name
+            )
+            .Where(name => name is Interface or "ConnectionMultiplexer");
+        return types.ToList() is [var only] ? only : null;
+    }
+
     /// <summary>Returns code that may give a Redis client more than its connection string, such as a password; null if there is none.</summary>
     public static SyntaxNode? FindRedisOptions(SyntaxNode node, FixContext context) =>
         context.FindMention("ConfigurationOptions", "ConnectionMultiplexerFactory")

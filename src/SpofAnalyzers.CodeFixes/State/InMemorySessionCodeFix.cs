@@ -11,7 +11,7 @@ public sealed class InMemorySessionCodeFix() : SpofCodeFix(RuleIds.InMemorySessi
         + "slidingexpirationinseconds bigint, absoluteexpiration timestamptz)";
     private const string OtherUsersReason = "All code that uses IDistributedCache then requires that server.";
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
@@ -20,14 +20,14 @@ public sealed class InMemorySessionCodeFix() : SpofCodeFix(RuleIds.InMemorySessi
             return null;
         }
 
+        var helpers = new HelperWriter(context);
         var cache = context.FindUnusedName("cache", site.Statement);
         if (ExistingConnections.FormatRedis(site.Statement, context) is { } redis)
         {
             var prefix = CodeSnippets.GetApplicationName(context.Model.Compilation);
             var change = Register("AddStackExchangeRedisCache", $"Configuration = {redis}", $"InstanceName = \"{prefix}:\"");
-            return context.HasType("Microsoft.Extensions.Caching.StackExchangeRedis.RedisCacheOptions")
-                ? new("Store the sessions in Redis", [change]) { UnsafeReason = OtherUsersReason }
-                : CodeEdit.RequirePackage("Microsoft.Extensions.Caching.StackExchangeRedis");
+            helpers.Reference(Package.RedisCache, site.Statement);
+            return helpers.Complete(new("Store the sessions in Redis", [change]) { UnsafeReason = OtherUsersReason });
         }
 
         if (ExistingConnections.FormatPostgres(site.Statement, context) is not { } postgres)
@@ -44,14 +44,15 @@ public sealed class InMemorySessionCodeFix() : SpofCodeFix(RuleIds.InMemorySessi
             "CreateIfNotExists = true",
             "UseWAL = true"
         );
-        return context.HasType("Microsoft.Extensions.Caching.Postgres.PostgresCacheOptions")
-            ? new("Store the sessions in PostgreSQL", [registration])
+        helpers.Reference(Package.PostgresCache, site.Statement);
+        return helpers.Complete(
+            new("Store the sessions in PostgreSQL", [registration])
             {
                 UnsafeReason =
                     $"{OtherUsersReason} It creates a table on first use. If the program may not create schemas and tables, set CreateIfNotExists to false, and run this first: {Definition};",
                 Caution = "Cache entries without an expiration expire after 20 minutes without use.",
             }
-            : CodeEdit.RequirePackage("Microsoft.Extensions.Caching.Postgres");
+        );
 
         SourceChange Register(string method, params string[] settings) =>
             site.Insert([

@@ -6,9 +6,7 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(MissingBackplaneCodeFix))]
 public sealed class MissingBackplaneCodeFix() : SpofCodeFix(RuleIds.MissingBackplane)
 {
-    private const string Package = "Microsoft.AspNetCore.SignalR.StackExchangeRedis";
-
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
@@ -21,15 +19,14 @@ public sealed class MissingBackplaneCodeFix() : SpofCodeFix(RuleIds.MissingBackp
             return null;
         }
 
-        return context.HasType($"{Package}.RedisOptions")
-            ? new(
-                "Send the messages of hubs through Redis",
-                [TextEdits.AppendCall(call, $"AddStackExchangeRedis({connection}!)")]
-            )
+        var helpers = new HelperWriter(context);
+        helpers.Reference(Package.RedisBackplane, call);
+        return helpers.Complete(
+            new("Send the messages of hubs through Redis", [TextEdits.AppendCall(call, $"AddStackExchangeRedis({connection}!)")])
             {
                 UnsafeReason =
                     "The hubs then require Redis. If several environments share that server, give each a 'channelPrefix' in its connection string.",
             }
-            : CodeEdit.RequirePackage(Package);
+        );
     }
 }

@@ -19,7 +19,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         ("SqlDatabase", "AddSqlServer", Server.SqlServer),
     ];
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
@@ -27,7 +27,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             context.Node.FirstAncestorOrSelf<InvocationExpressionSyntax>() is not { } call
             || context.GetOperation(call) is not { } site
             || !CompletesInPlace(site)
-            || (FindContext(site, context) ?? FindRunnerConnection(call, context)) is not { Drivers: [var driver, ..] } target
+            || (FindContext(site, context) ?? FindRunnerConnection(call, context)) is not { Servers.Count: > 0 } target
         )
         {
             return null;
@@ -39,17 +39,16 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             return null;
         }
 
-        if (
-            target.Drivers.Exists(used => used.Server == Server.PostgreSql)
-            && !context.HasType("Medallion.Threading.Postgres.PostgresDistributedLock")
-        )
+        if (target.Servers.Find(server => server != Server.PostgreSql) is { } other)
         {
-            return CodeEdit.RequirePackage("DistributedLock.Postgres");
+            var package = other == Server.SqlServer ? "SqlServer" : "MySql";
+            return CodeEdit.Refuse($"Hold a lock of the package DistributedLock.{package} while the program migrates and seeds.");
         }
 
         var helpers = new HelperWriter(context);
         var name = CodeSnippets.FindUnusedLocalName("migrationLock", site.GetRootOperation().Syntax);
-        var statement = $"using var {name} = {helpers.Use(CreateHelper(target, context), call)}.Acquire({target.Argument});";
+        var statement =
+            $"using var {name} = {helpers.Use(CreateHelper(context), target.IsContext ? "Acquire(DatabaseFacade" : "Acquire(NpgsqlConnection", call)}.Acquire({target.Argument});";
         var changes = TextEdits.InsertStatementBefore(first.Syntax, statement, context.Model).ToList();
         if (
             last is not IReturnOperation
@@ -57,14 +56,16 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             && block.Operations.Any(next => next.Syntax.SpanStart > last.Syntax.SpanStart && !next.IsImplicit)
         )
         {
-            changes.Add(TextEdits.InsertLinesAfter(last.Syntax, $"{name}.Dispose();"));
+            changes.Add(TextEdits.InsertLinesAfter(last.Syntax, $"{name}{(target.IsContext ? "?" : "")}.Dispose();"));
         }
 
-        return new("Migrate and seed under a database lock", helpers.AddDeclarations(changes))
-        {
-            UnsafeReason = FindHazard(target, driver, context) ?? region.FindUncoveredWork(first, last),
-            Caution = "The lock uses one more connection. An instance waits at startup while another one migrates.",
-        };
+        return helpers.Complete(
+            new("Migrate and seed under a database lock", changes)
+            {
+                UnsafeReason = FindHazard(context) ?? region.FindUncoveredWork(first, last),
+                Caution = "The lock uses one more connection. An instance waits at startup while another one migrates.",
+            }
+        );
     }
 
     /// <summary>Returns false for a task that the statement does not wait for, because the lock would end first.</summary>
@@ -74,19 +75,9 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             .TakeWhile(outer => outer is not IBlockOperation)
             .Any(outer => outer is IAwaitOperation or IInvocationOperation { TargetMethod.Name: "Wait" or "GetResult" });
 
-    private static string? FindHazard(LockTarget target, DatabaseDriver driver, FixContext context)
+    private static string? FindHazard(FixContext context)
     {
-        if (target.Drivers.Exists(used => used.Server == Server.SqlServer))
-        {
-            return "The lock was not tested with SQL Server. Start two instances on a test database first.";
-        }
-
-        if (target.Drivers.Exists(used => used.Server == Server.MySql))
-        {
-            return "Check that the server allows GET_LOCK. Percona XtraDB Cluster denies it by default, so the program would not start.";
-        }
-
-        if (new FailoverEditor(driver, context).FindOpeningInterceptor() is { } interceptor)
+        if (FailoverEditor.FindOpeningInterceptor(context) is { } interceptor)
         {
             return $"'{interceptor.Name}' may prepare each connection, but does not run for that of the lock.";
         }
@@ -139,7 +130,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             _ when IsContext(receiver) => $"{receiver.Syntax}.Database",
             _ => $"{receiver.Syntax}",
         };
-        return new(database, DatabaseDriver.FindUsed(context), FindEndOfDeclarations(receiver));
+        return new(database, DatabaseDriver.FindUsedServers(context), FindEndOfDeclarations(receiver));
 
         bool IsContext(IOperation value) => context.Application.IsOrInherits(value.Type, SharedDatabase.ContextType);
     }
@@ -153,16 +144,16 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
                 is not IInvocationOperation { TargetMethod.Name: "GetRequiredService" } call
             || call.GetReceiver() is not { } provider
             || !IsRepeatable(provider)
-            || SharedDatabase.Find(context) is not { IsContext: true } database
+            || SharedDatabase.FindContexts(context) is not [var database]
         )
         {
             return null;
         }
 
-        var type = database.Service.ToMinimalDisplayString(context.Model, local.Syntax.SpanStart);
+        var type = database.ToMinimalDisplayString(context.Model, local.Syntax.SpanStart);
         return new(
             $"{provider.Syntax}.GetRequiredService<{type}>().Database",
-            DatabaseDriver.FindUsed(context),
+            DatabaseDriver.FindUsedServers(context),
             FindEndOfDeclarations(provider)
         );
     }
@@ -201,13 +192,16 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         }
 
         var isInScope = value.GetEnclosingFunction().Syntax == site.GetEnclosingFunction().Syntax && IsRepeatable(value);
-        var driver = DatabaseDriver.Get(server);
-        var factory = $"{driver.Namespace}.{driver.Namespace.Split('.').Last()}Factory";
         var connectionString = isInScope ? $"{value.Syntax}" : ExistingConnections.Format([value], call, context);
         var earliest = isInScope ? FindEndOfDeclarations(value) : 0;
         return connectionString is null
             ? null
-            : new($"{context.FormatType(factory, call)}.Instance, {connectionString}", [driver], earliest);
+            : new(
+                $"new {context.FormatType("Npgsql.NpgsqlConnection", call)}({connectionString})",
+                [server],
+                earliest,
+                IsContext: false
+            );
     }
 
     private static bool IsRepeatable(IOperation value) =>
@@ -235,27 +229,23 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
             .DefaultIfEmpty()
             .Max();
 
-    private static HelperClass CreateHelper(LockTarget target, FixContext context)
+    private static HelperClass CreateHelper(FixContext context)
     {
-        var helper = new HelperClass("MigrationLock", "MigrationLock")
-        {
-            Usings = ["System", "System.Data", "System.Data.Common", "System.Threading"],
-            RequiredTypes = [],
-            RelatedNames = [],
-            Variants = [.. target.Drivers.Select(driver => driver.Prefix)],
-        };
-        return context.HasType($"{EntityFramework}.RelationalDatabaseFacadeExtensions")
+        string[] usings = ["System", "System.Data", "System.Threading", "Medallion.Threading.Postgres", "Npgsql"];
+        var helper = new HelperClass("MigrationLock", "MigrationLock", usings) { Package = Package.PostgresLock };
+        return context.HasType($"{EntityFramework}.NpgsqlDatabaseFacadeExtensions")
             ? helper with
             {
-                Usings = [.. helper.Usings, EntityFramework, $"{EntityFramework}.Infrastructure", $"{EntityFramework}.Storage"],
-                Variants = [.. helper.Variants, "EntityFramework"],
+                Usings = [.. usings, EntityFramework, $"{EntityFramework}.Infrastructure", $"{EntityFramework}.Storage"],
+                Variants = ["EntityFramework"],
             }
             : helper;
     }
 
     /// <summary>The database to lock.</summary>
-    /// <param name="Argument">The expression of its <c>DatabaseFacade</c>, or a provider factory and a connection string.</param>
-    /// <param name="Drivers">The drivers that the program may select.</param>
+    /// <param name="Argument">The expression of its <c>DatabaseFacade</c>, or of a new connection.</param>
+    /// <param name="Servers">The servers that the program may select.</param>
     /// <param name="EarliestPosition">The position after the declarations of the variables in the argument.</param>
-    private sealed record LockTarget(string Argument, List<DatabaseDriver> Drivers, int EarliestPosition);
+    /// <param name="IsContext">True if the argument is a <c>DatabaseFacade</c>.</param>
+    private sealed record LockTarget(string Argument, List<Server> Servers, int EarliestPosition, bool IsContext = true);
 }

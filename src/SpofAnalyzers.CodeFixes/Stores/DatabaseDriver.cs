@@ -9,6 +9,8 @@ namespace SpofAnalyzers.CodeFixes;
 /// <param name="Prefix">The start of its type names.</param>
 internal sealed record DatabaseDriver(Server Server, string Namespace, string Prefix)
 {
+    private const string EntityFramework = SharedDatabase.EntityFramework;
+
     private static readonly DatabaseDriver[] All =
     [
         new(Server.PostgreSql, "Npgsql", "Npgsql"),
@@ -20,71 +22,52 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
 
     private string ConnectionType => $"{Namespace}.{Prefix}Connection";
 
-    /// <summary>The class that retries opening a connection.</summary>
-    public HelperClass Failover =>
-        new(Prefix + "Failover", "Failover")
-        {
-            Usings =
-            [
-                "System",
-                "System.Collections.Concurrent",
-                "System.Data",
-                "System.Data.Common",
-                "System.Diagnostics",
-                "System.IO",
-                "System.Net.Sockets",
-                "System.Threading",
-                "System.Threading.Tasks",
-                "System.Transactions",
-                Namespace,
-            ],
+    private string[] CommonUsings =>
+        ["System", "System.Data.Common", "System.Threading", "System.Threading.Tasks", Namespace, "Polly"];
 
-            RequiredTypes = [ConnectionType],
-            RelatedNames = ["DbContextOptions", "DbContext", Prefix + "Connection", Prefix + "DataSource"],
+    /// <summary>Returns the class through which ADO.NET code opens its connections with retries.</summary>
+    public HelperClass GetRetries(FixContext context) =>
+        new(Prefix + "Retries", "ConnectionRetries", ["System.Data", .. CommonUsings])
+        {
+            Package = Package.Polly,
+            MinDotNetVersion = 6,
+            Values = [("RetryOptions", FormatRetryOptions(context))],
             Variants = [Prefix],
         };
 
-    /// <summary>The connection wrapper through which Dapper calls <see cref="Failover"/>.</summary>
-    public HelperClass Connection =>
-        Failover with
+    /// <summary>Returns the EF Core interceptor that retries opening a connection.</summary>
+    public HelperClass GetInterceptor(FixContext context) =>
+        GetRetries(context) with
         {
-            Name = Prefix + "FailoverConnection",
-            Template = "FailoverConnection",
-            Usings = ["System.Data", "System.Data.Common", "System.Threading", "System.Threading.Tasks"],
-            Dependency = Failover,
-        };
+            Name = Prefix + "RetryInterceptor",
+            Template = "RetryInterceptor",
 
-    /// <summary>The EF Core interceptor that calls <see cref="Failover"/>.</summary>
-    public HelperClass Interceptor =>
-        new(Prefix + "FailoverInterceptor", "FailoverInterceptor")
-        {
+            // From version 9.0.4, the PostgreSQL provider takes a suppressed opening as proof that the database exists.
+            Values =
+            [
+                ("RetryOptions", FormatRetryOptions(context)),
+                ("Of", Server == Server.PostgreSql ? "<InterceptionResult>" : ""),
+                ("Result", Server == Server.PostgreSql ? "result" : "InterceptionResult.Suppress()"),
+            ],
             Usings =
             [
-                "System",
-                "System.Data.Common",
-                "System.Diagnostics",
-                "System.Threading",
-                "System.Threading.Tasks",
-                "Microsoft.EntityFrameworkCore.Diagnostics",
-                "Microsoft.EntityFrameworkCore.Storage",
+                .. CommonUsings,
+                EntityFramework,
+                $"{EntityFramework}.Diagnostics",
+                $"{EntityFramework}.Infrastructure",
+                "Microsoft.Extensions.Logging",
             ],
-            RequiredTypes = [.. Failover.RequiredTypes, "Microsoft.EntityFrameworkCore.Diagnostics.DbConnectionInterceptor"],
-            RelatedNames = Failover.RelatedNames,
-            Dependency = Failover,
         };
 
-    /// <summary>Returns the usual driver of a server.</summary>
-    public static DatabaseDriver Get(Server server) => All.First(driver => driver.Server == server);
-
-    /// <summary>Returns the usual driver of each server that the application registers a client for.</summary>
-    public static List<DatabaseDriver> FindUsed(FixContext context)
+    /// <summary>Returns the relational servers that the application registers a client for.</summary>
+    public static List<Server> FindUsedServers(FixContext context)
     {
         var servers =
             from tree in context.Application.Trees
             from name in SyntaxNameIndex.Get(tree, context.CancellationToken).FindCallNames("Use*", "Add*")
             from api in context.Application.Options.Models.GetMethodModels(name)
             select api.Server;
-        return [.. All.Select(driver => driver.Server).Intersect(servers).Select(server => Get(server!))];
+        return [.. All.Select(driver => driver.Server).Intersect(servers).OfType<Server>()];
     }
 
     /// <summary>Returns the driver that a provider call, a data source or a connection uses; null if it is unknown.</summary>
@@ -105,5 +88,25 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
             where driver.Server == api.Server && model.Compilation.GetTypeByMetadataName(driver.ConnectionType) is not null
             select driver;
         return referenced.Concat(modeled).FirstOrDefault();
+    }
+
+    /// <summary>Returns the lines that set which errors are retried, and for how long.</summary>
+    private string FormatRetryOptions(FixContext context)
+    {
+        // EF Core expects error 4060 when it checks whether it must create the database.
+        var createsDatabase = context.FindMention("Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync") is not null;
+        var errors = Prefix switch
+        {
+            "Npgsql" =>
+                "System.Net.Sockets.SocketException\n    or NpgsqlException and not PostgresException { IsTransient: false } and not { InnerException: TimeoutException }",
+            "Sql" => $"SqlException {{ Number: not {(createsDatabase ? "(18456 or 4060)" : "18456")} }}",
+            _ => "MySqlException { Number: 1042 or 1053 }",
+        };
+        var delays =
+            Server == Server.SqlServer
+                ? "// After a failure, the pool repeats its error for 5 s, then 10 s, then 20 s.\nBackoffType = DelayBackoffType.Exponential,\nDelay = TimeSpan.FromSeconds(6),\nMaxRetryAttempts = 3,"
+                : "Delay = TimeSpan.FromSeconds(1),\nMaxRetryAttempts = 30,";
+        var lines = $"ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is {errors}),\n{delays}";
+        return string.Join("\n", lines.Split('\n').Select(line => new string(' ', 12) + line));
     }
 }

@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.Operations;
+using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
 
@@ -8,7 +10,7 @@ namespace SpofAnalyzers.CodeFixes;
 internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
 {
     private const string Caution =
-        "Calls wait during the first 30 s of an outage, also those that have a fallback. A command that is running when the server fails is not repeated.";
+        "Calls and health checks wait up to about 30 s for the database, also those that have a fallback. A command that is running when the server fails is not repeated.";
     private const string InterceptorType = "Microsoft.EntityFrameworkCore.Diagnostics.IDbConnectionInterceptor";
 
     private string? _unsafeReason;
@@ -16,29 +18,30 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
     public HelperWriter Helpers { get; } = new(context);
 
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
-        new(title, Helpers.AddDeclarations(changes))
-        {
-            UnsafeReason = _unsafeReason ?? FailoverHazards.FindDeadline(context) ?? FailoverHazards.FindOptionalContext(context),
-            Caution = Caution,
-        };
+        Helpers.Complete(new(title, [.. changes]) { UnsafeReason = _unsafeReason, Caution = Caution });
 
     /// <summary>Adds the interceptor to the options that a call such as <c>UseNpgsql</c> or <c>AddNpgsql</c> configures.</summary>
     public IEnumerable<SourceChange> AddInterceptor(InvocationExpressionSyntax provider)
     {
-        if (FindOpeningInterceptor() is { } other)
+        if (FindOpeningInterceptor(context) is { } other)
         {
             _unsafeReason = $"'{other.Name}' may prepare each connection, so it must run before the new interceptor.";
         }
 
-        // The other connections of the program must be able to wait too. Only the verdict of this edit is used.
-        var connections = new FailoverEditor(driver, context);
-        connections.RetryAll(ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken));
-        _unsafeReason ??= connections._unsafeReason;
+        if (driver.Server == Server.PostgreSql && TurnsPoolingOff())
+        {
+            _unsafeReason = "A connection string turns pooling off, so each opening would connect twice.";
+        }
 
-        var call = $"AddInterceptors(new {Helpers.Use(driver.Interceptor, provider)}())";
+        var interceptor = Helpers.Use(driver.GetInterceptor(context), "ConnectionOpeningAsync", provider);
+        var call = $"AddInterceptors(new {interceptor}())";
         if (context.GetOperation(provider) is not IInvocationOperation { Type.Name: "IServiceCollection" } registration)
         {
-            return [TextEdits.AppendCall(provider, call), .. RetryBorrowedConnections(), .. RetryVersionDetection(provider)];
+            // Pomelo's ServerVersion.AutoDetect connects while the options are built.
+            var detections = ConnectionOpenings
+                .FindVersionDetections(context.GetOperation(provider))
+                .Select(detection => TextEdits.Replace(detection.Syntax, $"{interceptor}.Detect(() => {detection.Syntax})"));
+            return [TextEdits.AppendCall(provider, call), .. RetryBorrowedConnections(), .. detections];
         }
 
         var callback = registration.Arguments.First(argument => argument.Parameter?.Name == "optionsAction");
@@ -51,108 +54,106 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         return
             callback.Value
                 is IDelegateCreationOperation { Target: IAnonymousFunctionOperation { Body.Operations: [var first, ..] } lambda }
-            ? InsertBefore(first.Syntax, $"{lambda.Symbol.Parameters[0].Name}.{call};")
+            ? TextEdits.InsertStatementBefore(
+                first.Syntax,
+                $"{lambda.Symbol.Parameters[0].Name}.{call};",
+                context.GetModel(provider)
+            )
             : [];
     }
 
     /// <summary>Makes ADO.NET and Dapper calls open their connections with retries.</summary>
-    public List<SourceChange> RetryAll(IEnumerable<ConnectionOpening> openings)
+    public IEnumerable<SourceChange> RetryAll()
     {
-        var changes = new List<SourceChange>();
-        foreach (var opening in openings)
-        {
-            var own = Retry(opening).ToList();
-            if (own.Count == 0)
-            {
-                _unsafeReason ??=
-                    $"The call at {FixContext.FormatLocation(opening.Call)} would not wait, so an outage could fail only some writes of a request.";
-            }
-
-            changes.AddRange(own);
-        }
-
-        return changes;
+        var openings = FindOpenings().Where(opening => opening.Call.Expression is MemberAccessExpressionSyntax).ToList();
+        return openings.SelectMany(opening =>
+            SyntaxNameIndex.GetSimpleName(opening.Call)!.StartsWith("Open", StringComparison.Ordinal)
+                ? [RetryOpening(opening)]
+                : OpenBeforeCommand(opening, openings)
+        );
     }
 
-    private IEnumerable<SourceChange> Retry(ConnectionOpening opening)
+    private bool TurnsPoolingOff() =>
+        context
+            .Solution.Projects.SelectMany(project => project.AdditionalDocuments)
+            .Any(file => Regex.IsMatch(ProjectFiles.Read(file), @"Pooling\s*=\s*false", RegexOptions.IgnoreCase));
+
+    private IEnumerable<ConnectionOpening> FindOpenings() =>
+        ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken);
+
+    private static bool IsAsync(InvocationExpressionSyntax call) =>
+        SyntaxNameIndex.GetSimpleName(call)!.EndsWith("Async", StringComparison.Ordinal);
+
+    private string FormatOpen(string suffix, IEnumerable<string> arguments, SyntaxNode node) =>
+        $"{Helpers.Use(driver.GetRetries(context), " OpenAsync<T>(", node)}.Open{suffix}({string.Join(", ", arguments)})";
+
+    private Replacement RetryOpening(ConnectionOpening opening)
     {
         var (call, receiver, isDataSource) = opening;
-        if (call.Expression is MemberBindingExpressionSyntax)
-        {
-            return [];
-        }
-
-        var name = SyntaxNameIndex.GetSimpleName(call)!;
-        var suffix = name.EndsWith("Async", StringComparison.Ordinal) ? "Async" : "";
-        if (!name.StartsWith("Open", StringComparison.Ordinal))
-        {
-            // The command of a data source opens a connection that no code can reach.
-            return isDataSource ? [] : WrapConnection(call, receiver);
-        }
-
-        var connection = isDataSource ? $"{receiver}.CreateConnection()" : $"{receiver}";
-        var arguments = string.Join(
-            ", ",
-            call.ArgumentList.Arguments.Select(argument => $"{argument.Expression}").Prepend(connection)
+        var arguments = call.ArgumentList.Arguments.Select(argument => $"{argument.Expression}");
+        var open = FormatOpen(
+            IsAsync(call) ? "Async" : "",
+            arguments.Prepend(isDataSource ? $"{receiver}.CreateConnection()" : $"{receiver}"),
+            call
         );
-        var open = $"{Helpers.Use(driver.Failover, call)}.Open{suffix}({arguments})";
         if (call.Parent is not AwaitExpressionSyntax && context.GetTypeOf(call) is { Name: nameof(ValueTask) } task)
         {
             open = $"new {task.ToMinimalDisplayString(context.GetModel(call), call.SpanStart)}({open})";
         }
 
-        return [TextEdits.Replace(call, open)];
+        return TextEdits.Replace(call, open);
     }
 
-    /// <summary>Other libraries, such as Dapper.Contrib, choose their SQL dialect by the type of the connection.</summary>
-    private IEnumerable<SourceChange> WrapConnection(InvocationExpressionSyntax call, ExpressionSyntax connection) =>
-        IsDapperCommand(call)
-            ? [TextEdits.Prepend(connection, $"{Helpers.Use(driver.Connection, call)}.Wrap("), TextEdits.Append(connection, ")")]
-            : [];
-
-    private bool IsDapperCommand(InvocationExpressionSyntax call)
+    /// <summary>
+    /// Opens a connection that Dapper would open and close for each command. It then stays open, so it must be a local variable
+    /// that is disposed, that only runs commands, and that no later transaction scope must enlist.
+    /// </summary>
+    private IEnumerable<SourceChange> OpenBeforeCommand(ConnectionOpening command, List<ConnectionOpening> all)
     {
-        if (context.GetOperation(call) is IInvocationOperation bound)
+        var call = command.Call;
+        if (context.GetOperation(command.Receiver) is not ILocalReferenceOperation { Local.IsUsing: true } connection)
         {
-            return context.Application.IsType(bound.TargetMethod.ContainingType, "Dapper.SqlMapper");
+            return [];
         }
 
-        var name = SyntaxNameIndex.GetSimpleName(call)!;
-        var imports = context
-            .GetModel(call)
-            .Compilation.SyntaxTrees.SelectMany(tree =>
-                tree.GetRoot(context.CancellationToken).DescendantNodes(node => node is not TypeDeclarationSyntax)
-            )
-            .OfType<UsingDirectiveSyntax>()
-            .Where(import => import.SyntaxTree == call.SyntaxTree || import.GlobalKeyword != default);
-        return (name.StartsWith("Query", StringComparison.Ordinal) || name.StartsWith("Execute", StringComparison.Ordinal))
-            && imports.Any(import => $"{import.Name}" is "Dapper" or "global::Dapper");
+        var function = connection.GetEnclosingFunction().Syntax;
+        var uses = function.DescendantNodes().OfType<IdentifierNameSyntax>().ToLookup(name => name.Identifier.ValueText);
+        var commands = all.Where(other => function.Contains(other.Call) && $"{other.Receiver}" == connection.Local.Name).ToList();
+        var isOpenedEarlier = commands.Exists(other =>
+            other.Call.SpanStart < call.SpanStart
+            && other.Call.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block
+            && block.Contains(call)
+        );
+        if (isOpenedEarlier || uses[connection.Local.Name].Count() > commands.Count || uses.Contains("TransactionScope"))
+        {
+            return [];
+        }
+
+        // Dapper casts the connection in the same way.
+        var argument =
+            connection.Type!.TypeKind == TypeKind.Interface
+                ? $"({context.FormatType("System.Data.Common.DbConnection", call)}){command.Receiver}"
+                : $"{command.Receiver}";
+        var open =
+            IsAsync(call) && connection.GetEnclosingSymbol() is IMethodSymbol { IsAsync: true }
+                ? $"await {FormatOpen("Async", [argument], call)};"
+                : $"{FormatOpen("", [$"{command.Receiver}"], call)};";
+        return TextEdits.InsertStatementBefore(call, open, context.GetModel(call));
     }
 
-    /// <summary>Pomelo's <c>ServerVersion.AutoDetect</c> connects while the options are built, before any interceptor runs.</summary>
-    private IEnumerable<SourceChange> RetryVersionDetection(InvocationExpressionSyntax provider) =>
-        from detection in ConnectionOpenings.FindVersionDetections(context.GetOperation(provider))
-        let call = (InvocationExpressionSyntax)detection.Syntax
-        select TextEdits.Replace(
-            call,
-            $"{Helpers.Use(driver.Failover, call)}.Read({call.ArgumentList.Arguments}, {call.Expression})"
-        );
-
-    /// <summary>Code that takes the connection of a context opens it without the interceptor.</summary>
+    /// <summary>Code that takes the connection of a context opens it without the interceptor, unless it lets the context do so.</summary>
     private IEnumerable<SourceChange> RetryBorrowedConnections() =>
-        from opening in ConnectionOpenings.FindUnretried(driver.Server, context.Application, context.CancellationToken)
+        from opening in FindOpenings()
+        where SyntaxNameIndex.GetSimpleName(opening.Call) is "Open" or "OpenAsync"
         let receiver = context.GetOperation(opening.Receiver)
         let origin = receiver is ILocalReferenceOperation local ? LocalWrites.GetSingleValue(local) : receiver
-        where origin?.UnwrapConversions() is IInvocationOperation { TargetMethod.Name: "GetDbConnection" }
-        let editor = new FailoverEditor(driver, context)
-        from change in editor.Helpers.AddDeclarations(editor.Retry(opening))
-        select change;
-
-    private IEnumerable<SourceChange> InsertBefore(SyntaxNode node, string statement) =>
-        TextEdits.InsertStatementBefore(node, statement, context.GetModel(node));
+        let getter = origin?.UnwrapConversions() as IInvocationOperation
+        where getter?.TargetMethod.Name == "GetDbConnection"
+        let name = IsAsync(opening.Call) ? "OpenConnectionAsync" : "OpenConnection"
+        select TextEdits.Replace(opening.Call.Expression, $"{getter.GetReceiver()!.Syntax}.{name}");
 
     /// <summary>Returns an interceptor that may set the address or the credentials of a connection, or null.</summary>
-    public ITypeSymbol? FindOpeningInterceptor()
+    public static ITypeSymbol? FindOpeningInterceptor(FixContext context)
     {
         var (application, token) = (context.Application, context.CancellationToken);
         var declared =
@@ -166,6 +167,8 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             where
                 value.Type is { DeclaringSyntaxReferences.IsEmpty: true } && application.IsOrInherits(value.Type, InterceptorType)
             select value.Type!;
-        return packaged.Concat(declared).FirstOrDefault(type => !HelperWriter.IsHelper(type));
+        return packaged
+            .Concat(declared)
+            .FirstOrDefault(type => !ConnectionOpenings.IsRetryingInterceptor(type, application, token));
     }
 }

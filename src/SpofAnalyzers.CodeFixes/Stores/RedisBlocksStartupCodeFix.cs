@@ -12,7 +12,7 @@ public sealed class RedisBlocksStartupCodeFix() : SpofCodeFix(RuleIds.RedisBlock
     /// <summary>The members with which code does nothing, and reports no error, while the client is not connected.</summary>
     private static readonly string[] SilentFailureNames = ["FireAndForget", "IsConnected"];
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {

@@ -1,12 +1,11 @@
 using Microsoft.CodeAnalysis.Operations;
-using SpofAnalyzers.Code;
 
 namespace SpofAnalyzers.CodeFixes;
 
 /// <summary>Decides whether <c>EnableRetryOnFailure</c> is safe for a program.</summary>
 /// <remarks>
-/// That option repeats a write whose commit was not answered, rejects transactions, buffers results, and changes exception types.
-/// So all code that can reach the context must be in one project, and must only run buffered queries.
+/// That option repeats a write whose commit was not answered. So all code that can reach the context must be in one project, and
+/// must only run queries.
 /// </remarks>
 internal static class RetrySafety
 {
@@ -20,6 +19,7 @@ internal static class RetrySafety
         "Set",
         "Find",
         "AsNoTracking",
+        "AsEnumerable",
         "Include",
         "ThenInclude",
         "ToList",
@@ -33,7 +33,8 @@ internal static class RetrySafety
         "Sum",
     ];
 
-    public static bool IsProven(DatabaseDriver driver, FixContext context)
+    /// <summary>Returns true if no code of the program can write through a context.</summary>
+    public static bool OnlyQueries(DatabaseDriver driver, FixContext context)
     {
         var program = context.Model.Compilation;
         string[] dataNamespaces = [EntityFramework, "System.Data", "System.Transactions", driver.Namespace];
@@ -62,7 +63,7 @@ internal static class RetrySafety
         {
             if (node is not ExpressionSyntax || context.GetOperation(node) is not { } operation)
             {
-                return node is not CatchClauseSyntax;
+                return true;
             }
 
             var member = operation switch
@@ -73,25 +74,8 @@ internal static class RetrySafety
                 _ => null,
             };
             return operation is not (IInvalidOperation or { Type.TypeKind: TypeKind.Dynamic or TypeKind.Error })
-                && member?.Name is not ("UseExceptionHandler" or "AddExceptionHandler")
-                && (member is null || !IsInAny($"{member.ContainingNamespace}", dataNamespaces) || IsSafeMember(member))
-                && (
-                    !context.Application.IsOrInherits(operation.Type, "System.Linq.IQueryable") || IsBufferedOrComposed(operation)
-                );
+                && (member is null || !IsInAny($"{member.ContainingNamespace}", dataNamespaces) || IsSafeMember(member));
         }
-    }
-
-    /// <summary>Returns false if a query may be enumerated row by row.</summary>
-    private static bool IsBufferedOrComposed(IOperation query)
-    {
-        var parent = query.GetParentSkippingConversions();
-        if ((parent is IArgumentOperation ? parent.Parent : parent) is IInvocationOperation { TargetMethod: var method })
-        {
-            return method.ContainingType.Name == nameof(Queryable)
-                || (method.DeclaringSyntaxReferences.IsEmpty && IsSafeMember(method));
-        }
-
-        return query.GetEnclosingSymbol() is IMethodSymbol { AssociatedSymbol: IPropertySymbol { Type.Name: "DbSet" } };
     }
 
     private static bool IsSafeMember(ISymbol member) => SafeMembers.Contains(member.Name.Replace("Async", ""));

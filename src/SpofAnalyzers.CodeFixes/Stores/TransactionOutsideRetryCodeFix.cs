@@ -3,6 +3,7 @@ using Microsoft.CodeAnalysis.Text;
 using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
+using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
 
@@ -13,20 +14,39 @@ namespace SpofAnalyzers.CodeFixes;
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(TransactionOutsideRetryCodeFix))]
 public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.TransactionOutsideRetry)
 {
-    private static readonly HelperClass Strategy = new("TransactionAwareStrategy", "TransactionAwareStrategy")
-    {
-        Usings =
+    private const string EntityFramework = SharedDatabase.EntityFramework;
+
+    private static readonly HelperClass Strategy = new(
+        "TransactionAwareStrategy",
+        "TransactionAwareStrategy",
         [
             "System",
             "System.Threading",
             "System.Threading.Tasks",
             "System.Transactions",
-            "Microsoft.EntityFrameworkCore",
-            "Microsoft.EntityFrameworkCore.Storage",
-        ],
-        RequiredTypes = ["Microsoft.EntityFrameworkCore.Storage.RelationalConnection"],
-        RelatedNames = ["DbContextOptions", "DbContext"],
-    };
+            EntityFramework,
+            $"{EntityFramework}.Storage",
+        ]
+    );
+
+    /// <summary>The starts of the names of EF Core methods that may write, or rely on a session, when a strategy repeats a command.</summary>
+    private static readonly string[] UnrepeatablePrefixes =
+    [
+        "ExecuteUpdate",
+        "ExecuteDelete",
+        "SqlQuery",
+        "FromSql",
+        "OpenConnection",
+    ];
+
+    private static readonly string[] CommitNames =
+    [
+        "Commit",
+        "CommitAsync",
+        "CommitTransaction",
+        "CommitTransactionAsync",
+        "Complete",
+    ];
 
     /// <summary>The strategies that <c>EnableRetryOnFailure</c> creates. Their constructors have its parameters.</summary>
     private static readonly string[] RetryingStrategyTypes =
@@ -36,7 +56,7 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         "Microsoft.EntityFrameworkCore.MySqlRetryingExecutionStrategy",
     ];
 
-    private protected override ValueTask<CodeEdit?> CreateEditAsync(FixContext context) => new(CreateEdit(context));
+    private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
     private static CodeEdit? CreateEdit(FixContext context)
     {
@@ -50,19 +70,46 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
             .Registrations.Where(registration =>
                 registration.RejectsTransactions && registration.ContextType?.Name == context.GetProperty(FindingKeys.ClientName)
             )
-            .Select(registration => EditRegistration(registration, context))
-            .ToList();
-        if (edits.Count == 0 || edits.Contains(null))
+            .Aggregate(new List<CodeEdit?>(), (earlier, registration) =>
+            {
+                var planned = context.PlannedChanges.Concat(earlier.SelectMany(edit => edit?.Changes ?? []));
+                return [.. earlier, EditRegistration(registration, context with { PlannedChanges = [.. planned] })];
+            });
+        if (edits.Count == 0 || edits.Exists(edit => edit is not { Refusal: null }))
         {
-            return null;
+            return edits.Find(edit => edit?.Refusal is not null);
         }
 
         return edits[0]! with
         {
             Changes = [.. edits.SelectMany(edit => edit!.Changes)],
-            UnsafeReason = edits[0]!.UnsafeReason ?? FailoverHazards.FindRepeatedCommand(context),
+            UnsafeReason = edits[0]!.UnsafeReason ?? FindRepeatedCommand(context),
             Caution = "Outside transactions, your retries still repeat a save or bulk update whose commit was not answered.",
         };
+    }
+
+    /// <summary>Finds a command after a commit. It never ran while the transaction threw, and the strategy would repeat it.</summary>
+    private static string? FindRepeatedCommand(FixContext context)
+    {
+        var (application, token) = (context.Application, context.CancellationToken);
+        var later =
+            from commit in CommitNames.SelectMany(name => CallSearch.FindCallsByName(name, application, token))
+            where commit.TargetMethod.ContainingType.Name is "IDbContextTransaction" or "DatabaseFacade" or "TransactionScope"
+            from site in CallerChain.FindAll(commit, application, token).SelectMany(chain => chain.Calls).Distinct()
+            from call in Callees.GetCalls(site.GetEnclosingFunction())
+            where call.Syntax.SpanStart > site.Syntax.Span.End
+            select call;
+        var repeated = Callees
+            .Get(application)
+            .Search(later, Callees.GetCalls, token)
+            .GetNodes()
+            .SelectMany(Callees.GetCalls)
+            .FirstOrDefault(call =>
+                UnrepeatablePrefixes.Any(prefix => call.TargetMethod.Name.StartsWith(prefix, StringComparison.Ordinal))
+            );
+        return repeated is null
+            ? null
+            : $"Your retries would then reach the command at {FixContext.FormatLocation(repeated.Syntax)}, which may not be safe to repeat.";
     }
 
     private static CodeEdit? EditRegistration(RetryRegistration registration, FixContext context)
@@ -94,7 +141,7 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         var dependencies = context.FindUnusedName("dependencies", call);
         var arguments = string.Join(", ", call.ArgumentList.Arguments.Select(argument => $"{argument}").Prepend(dependencies));
         var strategy =
-            $"new {editor.Helpers.Use(Strategy, call)}({dependencies}, new {context.FormatType(type, call)}({arguments}))";
+            $"new {editor.Helpers.Use(Strategy, ": IExecutionStrategy", call)}({dependencies}, new {context.FormatType(type, call)}({arguments}))";
         var span = TextSpan.FromBounds(retries.GetNameLocation().SourceSpan.Start, call.Span.End);
         List<SourceChange> changes =
         [

@@ -1,4 +1,3 @@
-using SpofAnalyzers.Connections;
 using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Clients;

@@ -30,15 +30,16 @@ internal static class ConnectionOpenings
             from call in SyntaxNameIndex.Get(scope.SyntaxTree, cancellationToken).GetCalls("AddInterceptors")
             where scope.Contains(call) && (scope == provider.Syntax || ConfiguresSameOptions(call, provider.Syntax))
             from argument in call.ArgumentList.Arguments
-            from method in model
-                .GetTypeInfo(argument.Expression, cancellationToken)
-                .Type?.GetMembers("ConnectionOpeningAsync")
-                .OfType<IMethodSymbol>()
-                ?? []
-            select method;
-        return interceptors.Any(method => RetriesOpen(method, context, cancellationToken))
+            select model.GetTypeInfo(argument.Expression, cancellationToken).Type;
+        return interceptors.Any(type => IsRetryingInterceptor(type, context, cancellationToken))
             && !FindVersionDetections(provider).Any();
     }
+
+    /// <summary>Returns true for an interceptor class that retries opening the connection.</summary>
+    public static bool IsRetryingInterceptor(ITypeSymbol? type, FactContext context, CancellationToken cancellationToken) =>
+        type?.GetMembers("ConnectionOpeningAsync")
+            .OfType<IMethodSymbol>()
+            .Any(method => RetriesOpen(method, context, cancellationToken)) == true;
 
     /// <summary>Returns the calls of <c>ServerVersion.AutoDetect</c> that connect each time the options of a context are built.</summary>
     public static IEnumerable<IInvocationOperation> FindVersionDetections(IOperation? provider) =>
@@ -51,13 +52,16 @@ internal static class ConnectionOpenings
             )
         ?? [];
 
+    /// <summary>Returns the calls that open a connection in a retry loop or a pipeline.</summary>
+    public static IEnumerable<IOperation> FindRetried(FactContext context, CancellationToken cancellationToken) =>
+        OpenNames
+            .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
+            .Where(call => IsRetriedOpen(call, context, cancellationToken));
+
     /// <summary>Returns true if the program opens connections to a server, and always retries that.</summary>
     public static bool AreAllRetried(Server server, FactContext context, CancellationToken cancellationToken)
     {
-        var loops = OpenNames
-            .SelectMany(name => CallSearch.FindCallsInProgram(name, context, cancellationToken))
-            .Where(call => IsRetriedOpen(call, context, cancellationToken) && call.GetEnclosingMember() is IMethodSymbol)
-            .ToList();
+        var loops = FindRetried(context, cancellationToken).Where(call => call.GetEnclosingMember() is IMethodSymbol).ToList();
         var uses =
             from loop in loops
             from caller in Callers.Get(context).FindKnownCalls((IMethodSymbol)loop.GetEnclosingMember()!, cancellationToken)

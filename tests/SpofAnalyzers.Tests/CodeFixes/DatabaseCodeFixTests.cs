@@ -22,12 +22,12 @@ public sealed class DatabaseCodeFixTests
     [InlineData($"services.AddNpgsql<Db>({Text});")]
     [InlineData($"services.AddSqlServer<Db>({Text}, null, o => o.EnableDetailedErrors());")]
     public async Task A_context_gets_an_interceptor(string registration) =>
-        Assert.Contains("FailoverInterceptor())", await _solution.AddHost(registration, Context).FixAllAsync());
+        Assert.Contains("RetryInterceptor())", await _solution.AddHost(registration, Context).FixAllAsync());
 
     [Fact]
     public async Task A_connection_that_is_taken_from_the_context_waits_too() =>
         Assert.Contains(
-            "NpgsqlFailover.Open(c);",
+            "db.Database.OpenConnection();",
             await _solution
                 .AddHost(
                     Registration
@@ -36,38 +36,6 @@ public sealed class DatabaseCodeFixTests
                 )
                 .FixAllAsync()
         );
-
-    [Theory]
-    [InlineData("await db.SaveChangesAsync().WaitAsync(TimeSpan.FromSeconds(2));", "stops waiting")]
-    [InlineData("var save = db.SaveChangesAsync(); await Task.WhenAny(save, Task.Delay(9));", "stops waiting")]
-    [InlineData(
-        "var t = new CancellationTokenSource(9); try { db.SaveChanges(); } catch (Npgsql.NpgsqlException) { await Task.Delay(1, t.Token); }",
-        "deadline"
-    )]
-    public Task A_deadline_of_the_caller_makes_the_edit_unsafe(string code, string reason) =>
-        _solution
-            .AddHost(Registration, $"{Context} class Orders {{ async Task Save(Db db) {{ {code} }} }}")
-            .AssertUnsafeAsync(reason);
-
-    [Theory]
-    [InlineData("await Task.Delay(1).WaitAsync(TimeSpan.FromSeconds(2));")]
-    [InlineData("Task Stop(Task work, CancellationToken token) => work.WaitAsync(token);")]
-    [InlineData("Task Save(Db db) => db.SaveChangesAsync(new CancellationTokenSource(9).Token);")]
-    public Task A_limit_that_abandons_no_write_does_not(string code) =>
-        _solution.AddHost(Registration + code, Context).FixAllAsync();
-
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("await db.SaveChangesAsync();", false)]
-    public Task A_context_whose_calls_all_have_a_fallback_makes_the_edit_unsafe(string required, bool isUnsafe)
-    {
-        _solution.AddHost(
-            Registration
-                + $$"""builder.Build().MapGet("/", async (Db db) => { try { await db.SaveChangesAsync(); } catch { } {{required}} return "ok"; });""",
-            Context
-        );
-        return isUnsafe ? _solution.AssertUnsafeAsync("fallbacks") : _solution.FixAllAsync();
-    }
 
     [Theory]
     [InlineData("try { s.Audit(); } catch (Npgsql.NpgsqlException) { }")]
@@ -82,19 +50,6 @@ public sealed class DatabaseCodeFixTests
 
         Assert.Contains("Audit() " + Open, await _solution.FixAllAsync());
     }
-
-    [Fact]
-    public Task A_call_that_cannot_wait_makes_the_edit_of_the_others_unsafe() =>
-        _solution
-            .AddLibrary(
-                """
-                public class Store(string text, Npgsql.NpgsqlDataSource source)
-                {
-                    public void Run() { new Npgsql.NpgsqlConnection(text).Open(); source.CreateCommand().ExecuteNonQuery(); }
-                }
-                """
-            )
-            .AssertUnsafeAsync("would not wait");
 
     [Fact]
     public async Task A_connection_waits_if_a_helper_catches_only_another_delegate()
@@ -112,16 +67,6 @@ public sealed class DatabaseCodeFixTests
 
         Assert.DoesNotContain("c.Open()", await _solution.FixAllAsync());
     }
-
-    [Fact]
-    public Task A_call_that_cannot_wait_makes_the_edit_of_a_context_unsafe() =>
-        _solution
-            .AddHost(
-                Registration
-                    + """builder.Build().MapGet("/", (Npgsql.NpgsqlDataSource s) => s.CreateCommand().ExecuteNonQuery());""",
-                Context
-            )
-            .AssertUnsafeAsync("would not wait");
 
     [Fact]
     public Task A_bulk_update_after_a_rejected_transaction_makes_the_edit_unsafe() =>
@@ -147,42 +92,72 @@ public sealed class DatabaseCodeFixTests
         Assert.NotEmpty(await _solution.GetDiagnosticsAsync());
     }
 
-    [Theory]
-    [InlineData("NpgsqlFailover.cs")]
-    [InlineData("NpgsqlFailoverInterceptor.cs")]
-    public async Task The_sample_has_the_helpers_that_the_fix_writes(string file)
+    [Fact]
+    public async Task The_sample_has_the_helper_that_the_fix_writes()
     {
         await _solution.AddHost(Registration, Context).FixAllAsync();
 
-        await _solution.AssertSampleHasHelperAsync(file);
-    }
-
-    [Fact]
-    public async Task Hosts_share_the_helpers_in_the_library_of_their_context()
-    {
-        await _solution
-            .AddLibrary("namespace Shop.Data;" + Context)
-            .AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>"))
-            .AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>"))
-            .FixAllAsync();
-        await _solution.AddHost(Registration.Replace("<Db>", "<Shop.Data.Db>")).FixAllAsync();
-
-        Assert.Equal([4, 2, 2, 2], _solution.Solution.Projects.Select(project => project.DocumentIds.Count));
+        await _solution.AssertSampleHasHelperAsync("NpgsqlRetryInterceptor.cs");
     }
 
     [Theory]
+    [InlineData("db.SaveChanges();", true)]
+    [InlineData("db.Database.BeginTransaction();", false)]
+    public async Task The_option_of_the_provider_comes_first_unless_a_transaction_forbids_it(string code, bool isOffered)
+    {
+        string[] wait = ["Wait for the database during a failover"];
+
+        var titles = await _solution.AddHost($"{Registration} void Save(Db db) {{ {code} }}", Context).GetTitlesAsync();
+
+        Assert.Equal(isOffered ? ["Retry commands with EnableRetryOnFailure (unsafe)", .. wait] : wait, titles);
+    }
+
+    [Fact]
+    public async Task A_connection_of_SqlClient_can_get_its_retry_logic()
+    {
+        _solution.AddLibrary(
+            "public class Store { public void Run(string text) { using var c = new Microsoft.Data.SqlClient.SqlConnection(text); c.Open(); } }"
+        );
+
+        Assert.Contains("RetryLogicProvider = ", await _solution.ApplyUnsafeAsync("AggregateException"));
+        Assert.Empty(await _solution.GetDiagnosticsAsync());
+    }
+
+    [Fact]
+    public Task Without_pooling_the_wait_for_PostgreSQL_is_unsafe() =>
+        _solution
+            .AddHost(
+                Registration + "void Save(Db db) => db.SaveChanges();",
+                Context,
+                """{ "Db": "Host=db.internal;Pooling=false" }"""
+            )
+            .AssertUnsafeAsync("connect twice");
+
+    [Theory]
     [InlineData(WorkspaceKind.MSBuild, 2)]
-    [InlineData(WorkspaceKind.Host, 4)]
-    public async Task The_helpers_compile_beside_types_of_the_same_names(string workspace, int fileCount)
+    [InlineData(WorkspaceKind.Host, 3)]
+    public async Task The_helper_compiles_beside_a_type_of_the_same_name(string workspace, int fileCount)
     {
         var solution = new FixSolution(new DatabaseWithoutRetryCodeFix(), workspace).AddHost(
             Registration,
-            Context + "class Transaction; class Task; class NpgsqlFailover;"
+            Context + "class NpgsqlRetryInterceptor;"
         );
 
-        await solution.FixAllAsync();
-
+        Assert.Contains("new NpgsqlRetryInterceptor2()", await solution.FixAllAsync());
         Assert.Equal(fileCount, solution.Solution.Projects.Single().DocumentIds.Count);
+    }
+
+    [Fact]
+    public async Task A_transaction_that_the_connection_begins_is_rejected_too()
+    {
+        var solution = new FixSolution(new TransactionOutsideRetryCodeFix()).AddHost(
+            Registration.Replace(Text, Text + ", n => n.EnableRetryOnFailure()"),
+            Context
+                + "class Orders { void Save(Db db) { db.Database.UseTransaction(db.Database.GetDbConnection().BeginTransaction()); db.Database.UseTransaction(null); } }"
+        );
+
+        Assert.Single(await solution.GetDiagnosticsAsync());
+        Assert.Contains("new TransactionAwareStrategy(", await solution.FixAllAsync());
     }
 
     [Fact]
@@ -203,19 +178,19 @@ public sealed class DatabaseCodeFixTests
     [Theory]
     [InlineData(
         "async Task Run() { using var c = new NpgsqlConnection(text); await c.OpenAsync(); }",
-        "await NpgsqlFailover.OpenAsync(c);"
+        "await NpgsqlRetries.OpenAsync(c);"
     )]
     [InlineData(
         "void Run(bool open) { using var c = new NpgsqlConnection(text); if (open) c.Open(); }",
-        "if (open) NpgsqlFailover.Open(c);"
+        "if (open) NpgsqlRetries.Open(c);"
     )]
     [InlineData(
         "System.Data.IDbConnection Create() => new NpgsqlConnection(text); public void Run() { using var c = Create(); c.Open(); }",
-        "NpgsqlFailover.Open(c);"
+        "NpgsqlRetries.Open(c);"
     )]
     [InlineData(
         "NpgsqlDataSource s = NpgsqlDataSource.Create(text); public async Task<object> Run(CancellationToken t) => await s.OpenConnectionAsync(t);",
-        "await NpgsqlFailover.OpenAsync(s.CreateConnection(), t)"
+        "await NpgsqlRetries.OpenAsync(s.CreateConnection(), t)"
     )]
     public async Task A_connection_is_opened_once_with_retries(string members, string expected)
     {

@@ -8,9 +8,7 @@ using SpofAnalyzers.Tests.Harness;
 namespace SpofAnalyzers.Tests.CodeFixes;
 
 /// <summary>Runs a program before and after the fix of SPOF3001, and counts the requests that a server on loopback handles.</summary>
-/// <remarks>It runs alone, because the retries end after five seconds, which a busy thread pool could use up.</remarks>
-[CollectionDefinition(nameof(HttpRetriesUnderFaultsTests), DisableParallelization = true)]
-[Collection(nameof(HttpRetriesUnderFaultsTests))]
+/// <remarks>After a 303, the second request is the GET of the redirect.</remarks>
 public sealed class HttpRetriesUnderFaultsTests
 {
     private const string Client = """
@@ -40,13 +38,12 @@ public sealed class HttpRetriesUnderFaultsTests
     [InlineData("POST", "body", "refuse 200", "error 0", "200 1")]
     [InlineData("POST", "body", "close 200", "error 1", "error 1")]
     [InlineData("POST", "body", "503 200", "503 1", "503 1")]
-    [InlineData("POST", "body", "303 refuse 200", "error 1", "error 1")]
+    [InlineData("POST", "body", "303 refuse 200", "error 1", "200 2")]
     [InlineData("POST", null, "close refuse 200", "error 1", "error 1")]
     [InlineData("GET", null, "refuse 200", "error 0", "200 1")]
     [InlineData("GET", null, "503 200", "503 1", "200 2")]
-    [InlineData("GET", null, "503 refuse refuse refuse refuse", "503 1", "503 1")]
-    [InlineData("GET", null, "500 200", "500 1", "500 1")]
-    [InlineData("GET", null, "429 200", "429 1", "429 1")]
+    [InlineData("GET", null, "500 200", "500 1", "200 2")]
+    [InlineData("GET", null, "404 200", "404 1", "404 1")]
     public async Task A_write_is_handled_at_most_once(string method, string? body, string faults, string before, string after)
     {
         var programs = await Programs.Value;
@@ -90,6 +87,7 @@ public sealed class HttpRetriesUnderFaultsTests
     {
         using var connection = await server.AcceptTcpClientAsync();
         using var reader = new StreamReader(connection.GetStream());
+        lastLine = (await reader.ReadLineAsync())!.StartsWith("GET", StringComparison.Ordinal) ? "" : lastLine;
         while (await reader.ReadLineAsync() is { } line && line != lastLine) { }
 
         if (fault != "close")

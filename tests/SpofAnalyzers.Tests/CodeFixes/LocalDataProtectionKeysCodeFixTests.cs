@@ -13,11 +13,10 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     [Fact]
     public async Task The_keys_are_stored_in_the_Redis_that_the_program_uses()
     {
-        var code = await Create(Redis).FixAllAsync();
+        var code = await Create(Redis).AssertUnsafeAsync("Redis must persist");
 
         Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", code, StringComparison.Ordinal);
         Assert.Contains("""SetApplicationName("Host0")""", code, StringComparison.Ordinal);
-        Assert.Contains("LocalKeyFallback.AddTo(services);", code, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -27,14 +26,17 @@ public sealed class LocalDataProtectionKeysCodeFixTests
             public static class Feeds
             {
                 public static void AddFeeds(this WebApplicationBuilder builder) =>
-                    builder.Services.AddSingleton(StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Feeds"]!));
+                    StackExchange.Redis.ConnectionMultiplexer.Connect(builder.Configuration["Feeds"]!);
             }
             """;
         var solution = new FixSolution(new LocalDataProtectionKeysCodeFix())
             .AddLibrary(Library)
             .AddHost("services.AddRazorPages();\nbuilder.AddFeeds();" + Redis);
 
-        Assert.Contains("""Connect(builder.Configuration.GetConnectionString("Carts")!""", await solution.FixAllAsync());
+        Assert.Contains(
+            """Connect(builder.Configuration.GetConnectionString("Carts")!""",
+            await solution.AssertUnsafeAsync("Redis must persist")
+        );
     }
 
     [Fact]
@@ -44,18 +46,7 @@ public sealed class LocalDataProtectionKeysCodeFixTests
             $"if (args is [])\n{{\nservices.AddRazorPages();\n{Redis}\n}}"
         );
 
-        Assert.Contains("PersistKeysToStackExchangeRedis", await solution.FixAllAsync());
-    }
-
-    [Fact]
-    public async Task The_database_is_preferred_and_its_new_table_needs_consent()
-    {
-        var solution = Create(Redis + Database);
-
-        var code = await solution.AssertUnsafeAsync("CREATE TABLE shared_keys");
-
-        Assert.Contains("DatabaseKeyRepository.AddTo(services);", code, StringComparison.Ordinal);
-        Assert.Empty(await solution.GetDiagnosticsAsync());
+        Assert.Contains("PersistKeysToStackExchangeRedis", await solution.AssertUnsafeAsync("Redis must persist"));
     }
 
     [Theory]
@@ -72,24 +63,38 @@ public sealed class LocalDataProtectionKeysCodeFixTests
     public Task No_fix_is_offered_without_a_certain_store_or_if_old_keys_would_be_lost(string setup) =>
         Create(setup).AssertNoFixAsync();
 
-    [Theory]
-    [InlineData("o => o.Password = args[0]")]
-    [InlineData("o => { o.AbortOnConnectFail = false; o.Ssl = true; }")]
-    [InlineData("Console.WriteLine")]
-    public Task No_fix_is_offered_if_code_adds_options_to_the_connection_string(string options) =>
-        Create(Connect(options)).AssertNoFixAsync();
-
     [Fact]
     public Task No_fix_is_offered_if_the_options_of_the_cache_replace_its_connection_string() =>
         Create(Redis + "services.AddStackExchangeRedisCache(o => o.ConfigurationOptions = new() { Password = args[0] });")
             .AssertNoFixAsync();
 
     [Fact]
-    public async Task A_client_that_only_keeps_reconnecting_needs_nothing_but_its_connection_string()
+    public async Task The_keys_use_the_connection_that_the_program_registers_with_all_its_options()
     {
-        var code = await Create(Connect("o => o.AbortOnConnectFail = false")).FixAllAsync();
+        var solution = Create(Connect("o => o.Password = args[0]"));
 
-        Assert.Contains("PersistKeysToStackExchangeRedis", code, StringComparison.Ordinal);
+        var code = await solution.AssertUnsafeAsync("sign in again");
+
+        Assert.Contains(".Configure<ConnectionMultiplexer>((keys, redis) =>", code, StringComparison.Ordinal);
+        Assert.Empty(await solution.GetDiagnosticsAsync());
+    }
+
+    [Fact]
+    public async Task The_keys_use_a_connection_in_scope()
+    {
+        var solution = new FixSolution(new LocalDataProtectionKeysCodeFix()).AddHost(
+            "var carts = StackExchange.Redis.ConnectionMultiplexer.Connect(args[0], o => o.Password = args[1]);\nservices.AddRazorPages();"
+        );
+
+        Assert.Contains("PersistKeysToStackExchangeRedis(carts, ", await solution.AssertUnsafeAsync("sign in again"));
+    }
+
+    [Fact]
+    public async Task The_title_names_the_package_if_the_host_cannot_change_the_project_file()
+    {
+        var titles = await Create(Database).GetTitlesAsync(withReasons: true);
+
+        Assert.Contains("add the package Microsoft.AspNetCore.DataProtection.EntityFrameworkCore 8.0.0", Assert.Single(titles));
     }
 
     private static string Connect(string options) =>

@@ -34,14 +34,12 @@ public sealed class MissingFallbackCodeFixTests
     public async Task The_retry_handler_does_not_count_as_a_fallback()
     {
         var handler = await File.ReadAllTextAsync(
-            Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), "HttpRetryHandler.cs"),
+            Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), "HttpRetries.cs"),
             TestContext.Current.CancellationToken
         );
 
         await new RuleTest { Analyzer = new DefaultRulesAnalyzer(), Rule = "SPOF3002" }.VerifyAsync(
-            CreateProgram(
-                $"builder.Services.[|AddHttpClient<Stripe>|]{Address}.AddHttpMessageHandler(() => new Orders.HttpRetryHandler());"
-            ),
+            CreateProgram($"Orders.HttpRetries.AddHttpRetries(builder.Services.[|AddHttpClient<Stripe>|]{Address});"),
             handler
         );
     }

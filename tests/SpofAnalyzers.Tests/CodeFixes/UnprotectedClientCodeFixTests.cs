@@ -7,7 +7,7 @@ namespace SpofAnalyzers.Tests.CodeFixes;
 public sealed class UnprotectedClientCodeFixTests
 {
     private const string Typed = "services.AddHttpClient<Vendor>()";
-    private const string Handler = "AddHttpMessageHandler(() => new HttpRetryHandler())";
+    private const string Handler = "AddHttpRetries()";
 
     [Theory]
     [InlineData(Typed, "http", $"<Vendor>()\n    .{Handler};")]
@@ -18,79 +18,93 @@ public sealed class UnprotectedClientCodeFixTests
     [InlineData("services.AddHttpClient().AddScoped<Vendor>()", "factory.CreateClient()", $"(string.Empty).{Handler}")]
     [InlineData("services.AddHttpClient().AddScoped<Vendor>()", "http", $"(string.Empty).{Handler}")]
     [InlineData("services.AddHttpClient()", "factory.CreateClient(\"a\")", $"(\"a\").{Handler}")]
-    [InlineData("", "new HttpClient()", "{ InnerHandler = new HttpClientHandler() }")]
-    [InlineData("", "new HttpClient(new SocketsHttpHandler(), false)", "{ InnerHandler = new SocketsHttpHandler() }, false")]
-    [InlineData("", "new HttpClient { Timeout = TimeSpan.FromSeconds(2) }", "MaxDuration = TimeSpan.FromSeconds(1.5)")]
     [InlineData(
-        "services.ConfigureHttpClientDefaults(d => d.ConfigureHttpClient(c => c.Timeout = new(0, 0, 4)));" + Typed,
-        "http",
-        "MaxDuration = TimeSpan.FromSeconds(3)"
+        "services.AddHttpClient()",
+        "factory.CreateClient()",
+        $"Services;\nservices.AddHttpClient(string.Empty).{Handler};\nbuilder"
     )]
-    [InlineData("services.AddHttpClient(\"b\", c => c.Timeout = TimeSpan.FromSeconds(1));" + Typed, "http", Handler)]
-    public async Task A_client_gets_one_innermost_handler_that_ends_before_its_timeout(
-        string setup,
-        string client,
-        string expected
-    )
+    [InlineData("", "new HttpClient()", "(HttpRetries.Wrap(new HttpClientHandler()))")]
+    [InlineData("", "new HttpClient(new SocketsHttpHandler(), false)", "(HttpRetries.Wrap(new SocketsHttpHandler()), false)")]
+    [InlineData("", "new HttpClient { Timeout = TimeSpan.Parse(Console.ReadLine()) }", "HttpRetries.Wrap(")]
+    public async Task A_client_gets_one_innermost_handler(string setup, string client, string expected)
     {
         var text = await Create(setup, client).FixAllAsync();
 
         Assert.Contains(expected, text);
-        Assert.Single(Regex.Matches(text, "HttpRetryHandler"));
+        Assert.Single(Regex.Matches(text, "HttpRetries"));
     }
 
     [Theory]
     [InlineData($"var b = {Typed}; b.AddHttpMessageHandler<Token>()", "http", "Another handler")]
     [InlineData(Typed + ".ConfigurePrimaryHttpMessageHandler(() => new Token())", "http", "Another handler")]
     [InlineData("", "new HttpClient(new Token())", "Another handler")]
-    [InlineData("", "new HttpClient { Timeout = TimeSpan.Parse(Console.ReadLine()) }", "not a constant")]
-    public Task An_inner_handler_or_an_unknown_timeout_makes_the_edit_unsafe(string setup, string client, string reason) =>
+    public Task An_inner_handler_makes_the_edit_unsafe(string setup, string client, string reason) =>
         Create(setup, client).AssertUnsafeAsync(reason);
 
+    [Fact]
+    public async Task The_light_bulb_offers_safe_retries_and_the_choices_of_the_owner() =>
+        Assert.Equal(
+            [
+                "Retry the requests that are safe to repeat",
+                "Add the standard resilience handler (unsafe)",
+                "Try a second endpoint from the configuration (unsafe)",
+                "Add a fallback (unsafe)",
+            ],
+            await Create(Typed, "http").GetTitlesAsync()
+        );
+
     [Theory]
-    [InlineData("using var s = new CancellationTokenSource(2000); await Get(s.Token);", true)]
-    [InlineData("await Task.WhenAny(Get(default), Task.Delay(2000));", true)]
+    [InlineData("GetStringAsync(url)", "", "<Vendor>()\n    .AddPolicyHandler(Policies.Retry());")]
     [InlineData(
-        "void Run(Func<CancellationToken, Task> work) { using CancellationTokenSource s = new(2000); work(s.Token); }",
-        true
+        "PostAsync(url, new StringContent(http.GetStringAsync(url).Result))",
+        "",
+        "HttpMethod.Get ? Policies.Retry() : Policy.NoOp"
     )]
-    [InlineData(
-        "void Limit(HttpContext c) { var s = new CancellationTokenSource(); s.CancelAfter(9); c.RequestAborted = s.Token; }",
-        true
-    )]
-    [InlineData("services.AddRequestTimeouts();", true)]
-    [InlineData("var end = DateTime.UtcNow.AddSeconds(3); while (DateTime.UtcNow < end) await Get(default);", true)]
-    [InlineData("using var s = new CancellationTokenSource(TimeSpan.FromMinutes(2)); await Get(s.Token);", false)]
-    [InlineData("async Task Pause() { using var s = new CancellationTokenSource(2000); await Task.Delay(1, s.Token); }", false)]
-    public Task A_short_deadline_that_may_reach_the_request_makes_the_edit_unsafe(string code, bool isUnsafe)
+    [InlineData("PostAsync(url, new StringContent(url))", "", Handler)]
+    [InlineData("GetStringAsync(url)", ".OrResult(r => !r.IsSuccessStatusCode)", Handler)]
+    public async Task The_Polly_7_policy_of_other_clients_is_used_where_it_is_safe(string call, string filter, string expected)
     {
         var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
-            """Task Get(CancellationToken t) => new HttpClient().GetStringAsync(args[0], t); builder.Build().MapGet("/", Get);"""
-                + code
+            $"""services.AddHttpClient("b").AddPolicyHandler(Policies.Retry());{"\n"}{Typed};{"\n"}builder.Build().MapGet("/", (Vendor v, string url) => v.Run(url));""",
+            $$"""
+            class Vendor(HttpClient http) { public Task Run(string url) => http.{{call}}; }
+            static class Policies
+            {
+                public static Polly.IAsyncPolicy<HttpResponseMessage> Retry() =>
+                    Polly.AsyncRetryTResultSyntax.RetryAsync(Polly.Extensions.Http.HttpPolicyExtensions.HandleTransientHttpError(){{filter}}, 3);
+            }
+            """
         );
-        return isUnsafe ? solution.AssertUnsafeAsync("deadline") : solution.FixAllAsync();
+
+        Assert.Contains(expected, await solution.FixAllAsync());
     }
 
     [Fact]
-    public Task A_GET_whose_response_is_ignored_makes_the_edit_unsafe() =>
-        new FixSolution(new UnprotectedClientCodeFix())
-            .AddHost("using var r = await new HttpClient().GetAsync(args[0]); r.EnsureSuccessStatusCode();")
-            .AssertUnsafeAsync("side effect");
-
-    [Theory]
-    [InlineData("GetStringAsync(url)", true)]
-    [InlineData("PostAsync(url, new StringContent(url))", false)]
-    public Task A_nonce_makes_the_edit_unsafe_if_its_request_may_be_sent_again(string call, bool isUnsafe)
+    public async Task The_standard_handler_of_other_clients_is_offered_first_with_its_timeout()
     {
-        var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
-            $"var url = args[0] + Guid.NewGuid(); Console.Write(await new HttpClient().{call});"
+        var solution = Create($"services.AddHttpClient(\"b\").AddStandardResilienceHandler();\n{Typed}", "http");
+
+        Assert.Equal(
+            "Call AddStandardResilienceHandler, as the other clients do (unsafe)",
+            (await solution.GetTitlesAsync()).First()
         );
-        return isUnsafe ? solution.AssertUnsafeAsync("nonce") : solution.FixAllAsync();
+        Assert.Contains("<Vendor>()\n    .AddStandardResilienceHandler();", await solution.ApplyUnsafeAsync("slow answer"));
     }
 
     [Fact]
-    public Task A_timeout_that_leaves_no_time_for_a_retry_keeps_the_warning() =>
-        Create("", "new HttpClient { Timeout = TimeSpan.FromMilliseconds(200) }").AssertNoFixAsync();
+    public async Task A_host_reuses_the_helper_that_dotnet_format_appends_to_the_edited_file_of_its_library()
+    {
+        var solution = new FixSolution(new UnprotectedClientCodeFix(), Microsoft.CodeAnalysis.WorkspaceKind.MSBuild)
+            .AddLibrary(
+                "namespace Shop\n{\n\tpublic class Rates { public Task Get(string url) => new HttpClient().GetStringAsync(url); }\n}\n"
+            )
+            .AddHost("Console.Write(await new HttpClient().GetStringAsync(args[0])); await new Shop.Rates().Get(args[1]);");
+
+        var text = await solution.FixAllAsync();
+
+        Assert.Single(Regex.Matches(text, "class HttpRetries"));
+        Assert.Contains("\n\tpublic static class HttpRetries\n\t{\n\t\t", text);
+    }
 
     [Fact]
     public async Task The_sample_has_the_handler_that_the_fix_writes()
@@ -99,7 +113,7 @@ public sealed class UnprotectedClientCodeFixTests
 
         await solution.FixAllAsync();
 
-        await solution.AssertSampleHasHelperAsync("HttpRetryHandler.cs");
+        await solution.AssertSampleHasHelperAsync("HttpRetries.cs");
     }
 
     [Fact]

@@ -60,8 +60,15 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var sample = await File.ReadAllTextAsync(Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), file));
         Assert.Equal(Normalize($"{written}"), Normalize(sample));
 
-        static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|FromSeconds\(\d+\)|\s", "");
+        static string Normalize(string code) =>
+            Regex.Replace(code, @"namespace \w+;|using [\w.]+;|MaxRetryAttempts = \d+|[?\s]", "");
     }
+
+    /// <summary>Returns the titles of the light bulb menu.</summary>
+    public async Task<IEnumerable<string>> GetTitlesAsync(bool withReasons = false) =>
+        (await GetActionsAsync()).Select(action =>
+            withReasons ? action.Title : Regex.Replace(action.Title, @"\. Unsafe: .*", " (unsafe)")
+        );
 
     public async Task AssertNoSafeFixAsync() => Assert.All(await GetActionsAsync(), action => Assert.Null(action.EquivalenceKey));
 
@@ -148,8 +155,17 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var libraries = Solution.Projects.Where(other =>
             kind == OutputKind.ConsoleApplication && other.CompilationOptions!.OutputKind == OutputKind.DynamicallyLinkedLibrary
         );
+        var info = ProjectInfo.Create(
+            ProjectId.CreateNewId(),
+            default,
+            name,
+            name,
+            LanguageNames.CSharp,
+            Path.Join(folder, name + ".csproj")
+        );
         var project = Solution
-            .AddProject(name, name, LanguageNames.CSharp)
+            .AddProject(info)
+            .GetProject(info.Id)!
             .WithCompilationOptions(new CSharpCompilationOptions(kind))
             .WithParseOptions(
                 new CSharpParseOptions(preprocessorSymbols: ["NET5_0_OR_GREATER", "NET6_0_OR_GREATER", "NET8_0_OR_GREATER"])

@@ -7,7 +7,7 @@ using Orders;
 var builder = WebApplication.CreateBuilder(args);
 
 builder.Services.AddDbContext<OrdersContext>(options =>
-    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders")).AddInterceptors(new NpgsqlFailoverInterceptor())
+    options.UseNpgsql(builder.Configuration.GetConnectionString("Orders")).AddInterceptors(new NpgsqlRetryInterceptor())
 );
 
 builder
@@ -16,7 +16,7 @@ builder
         client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!);
         client.Timeout = TimeSpan.FromSeconds(6);
     })
-    .AddHttpMessageHandler(() => new HttpRetryHandler { MaxDuration = TimeSpan.FromSeconds(4.5) });
+    .AddHttpRetries();
 
 builder.Services.Configure<PaymentOptions>(builder.Configuration.GetSection("Payments"));
 builder

@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Analysis.Changes;

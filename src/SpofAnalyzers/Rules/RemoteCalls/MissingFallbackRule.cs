@@ -1,5 +1,4 @@
 using SpofAnalyzers.Clients;
-using SpofAnalyzers.Connections;
 using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;

@@ -32,14 +32,16 @@ internal sealed class DistributedLocks(FactContext context, CancellationToken ca
         return roots.Count > 0 && roots.TrueForAll(IsHeldInMethod) && !search.IsCutShort;
     }
 
+    /// <summary>Returns true for a call that disposes a local variable, also through <c>?.</c>.</summary>
+    public static bool IsDisposalOf(ILocalSymbol handle, IOperation operation) =>
+        operation is IInvocationOperation { TargetMethod.Name: "Dispose" or "DisposeAsync" } call
+        && (call.Parent is IConditionalAccessOperation access ? access.Operation : call.Instance)
+            is ILocalReferenceOperation local
+        && SymbolEqualityComparer.Default.Equals(local.Local, handle);
+
     private static bool IsLockSql(IOperation operation) =>
         operation.ConstantValue.Value is string sql
         && SqlFunctions.Any(name => sql.IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0);
-
-    private static bool IsDisposalOf(ILocalSymbol handle, IOperation operation) =>
-        operation
-            is IInvocationOperation { TargetMethod.Name: "Dispose" or "DisposeAsync", Instance: ILocalReferenceOperation local }
-        && SymbolEqualityComparer.Default.Equals(local.Local, handle);
 
     private IEnumerable<IOperation> FindCallers(IOperation site) =>
         site.GetEnclosingMember() is IMethodSymbol method ? Callers.Get(context).FindKnownCalls(method, cancellationToken) : [];

@@ -127,8 +127,8 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         where call.TargetMethod.Name is "Dispose" or "DisposeAsync" && !call.IsInLoop()
         where body.Syntax.DescendantNodes().Any(node => node.SpanStart > call.Syntax.SpanStart && IsDelayInLoop(node))
         from variable in body.Descendants().OfType<IVariableDeclaratorOperation>()
-        where SymbolEqualityComparer.Default.Equals(variable.Symbol, (call.Instance as ILocalReferenceOperation)?.Local)
-        from statement in new[] { variable.Syntax, call.Syntax }
+        where DistributedLocks.IsDisposalOf(variable.Symbol, call)
+        from statement in new[] { variable.Syntax, (call.Parent as IConditionalAccessOperation)?.Syntax ?? call.Syntax }
         select statement;
 
     /// <summary>Returns true for a lock that is released before the next tick. Two instances then ran 20 times in 10 periods.</summary>

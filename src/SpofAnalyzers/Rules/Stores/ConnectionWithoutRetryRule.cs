@@ -182,8 +182,12 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
     /// <summary>Returns false for a connection that only startup code or a health check opens.</summary>
     private static bool RunsWhileServing(Connection connection, FactContext context, CancellationToken cancellationToken)
     {
+        // An object that receives the connection and is disposed with its scope, such as a lock, does not keep it either.
+        var parent = connection.Creation.GetParentSkippingConversions();
         var isLocal =
-            connection.Creation.GetParentSkippingConversions() is IVariableInitializerOperation
+            parent
+                is IVariableInitializerOperation
+                    or IArgumentOperation { Parent.Parent.Parent: IVariableDeclaratorOperation { Symbol.IsUsing: true } }
             && !FindUses(connection).Any(use => use.Parent is IReturnOperation);
         return connection.IsDataSource
             || !isLocal
@@ -205,7 +209,7 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             return true;
         }
 
-        // A pipeline beside the driver's exceptions or calls may run the commands of any connection.
+        // A pipeline beside the driver's exceptions or calls may run the commands of any connection, unless it opens them.
         string[] driverWords =
         [
             .. library.Exceptions.Select(MemberGroup.RemoveQualifier),
@@ -213,8 +217,18 @@ internal sealed class ConnectionWithoutRetryRule() : OperationRule(DatabaseWitho
             "DbException",
             "Dapper",
         ];
-        var filesWithRetries = RetryWords.SelectMany(FindFiles).Select(tree => FileWordFilter.Get(tree, cancellationToken));
-        if (filesWithRetries.Any(file => driverWords.Any(file.MayMention) && !file.MayMention("AddHttpClient")))
+        var filesWithRetries = RetryWords
+            .SelectMany(FindFiles)
+            .Where(tree =>
+                FileWordFilter.Get(tree, cancellationToken) is var file
+                && driverWords.Any(file.MayMention)
+                && !file.MayMention("AddHttpClient")
+            );
+        if (
+            filesWithRetries.Any(tree =>
+                !ConnectionOpenings.FindRetried(context, cancellationToken).Any(call => call.Syntax.SyntaxTree == tree)
+            )
+        )
         {
             return true;
         }

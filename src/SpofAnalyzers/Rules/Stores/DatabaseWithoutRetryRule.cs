@@ -12,10 +12,16 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// <summary>The diagnostic property that is set if the connection string is known, and names one host.</summary>
     public const string SingleHostPropertyKey = "singleHost";
 
+    /// <summary>The diagnostic property that is set if the connection string has a host list, whose errors EF Core does not retry.</summary>
+    public const string HostListPropertyKey = "hostList";
+
     public const string Action = "Retry opening the connection";
 
     private const string FixText =
-        "Retry opening the connection in a 'DbConnectionInterceptor'. This repeats no command, so transactions keep working.";
+        "Call 'EnableRetryOnFailure', or retry only the opening of the connection with Polly. The option rejects transactions, and can repeat a save.";
+
+    private const string HostListFixText =
+        "Retry opening the connection with Polly. 'EnableRetryOnFailure' does not retry the error of a host list without a primary.";
 
     public static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.DatabaseWithoutRetry,
@@ -204,13 +210,14 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
     /// </summary>
     private RuleFinding CreateHostListFinding(IInvocationOperation call, string? contextName, Server server) =>
         CreateFinding(
-            call.GetNameLocation(),
-            FixText,
-            contextName ?? "The DbContext",
-            "does not retry connections to its host list",
-            server.Product!,
-            Action
-        );
+                call.GetNameLocation(),
+                HostListFixText,
+                contextName ?? "The DbContext",
+                "does not retry connections to its host list",
+                server.Product!,
+                Action
+            )
+            .WithProperty(HostListPropertyKey, "true");
 
     /// <summary>
     /// Reports a context that does not retry. If its strategy omits only the error for a lost connection, the finding is

@@ -41,7 +41,7 @@ internal sealed class EntityFramework6WithoutRetryRule() : TypeRule(DatabaseWith
         {
             { BaseType.TypeKind: TypeKind.Error, DeclaringSyntaxReferences: [var declaration, ..] } => UnboundNameMatcher
                 .CreateIfEnabled(context, cancellationToken)
-                ?.IsLibraryReferenced([], [Namespace], declaration.GetSyntax(cancellationToken)) == true,
+                ?.IsLibraryReferenced([], [Namespace], CodeAccessLog.ReadSyntax(declaration, cancellationToken)) == true,
             _ => type.BaseType?.ContainingNamespace.ToDisplayString() == Namespace,
         };
     }

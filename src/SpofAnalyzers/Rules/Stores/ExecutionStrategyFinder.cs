@@ -124,8 +124,15 @@ internal static class ExecutionStrategyFinder
             return false;
         }
 
-        return call.TargetMethod.ContainingAssembly?.Name is { } assembly && !IsEntityFrameworkOrProvider(assembly);
+        return call.TargetMethod is { ContainingAssembly: { } assembly } method
+            && !IsEntityFrameworkOrProvider(assembly.Name)
+            && !(method.DeclaringSyntaxReferences.IsEmpty && DeclaresProviderPlugin(assembly.GlobalNamespace));
     }
+
+    /// <summary>Returns true for a library that extends a provider with types or translations, as Pgvector does.</summary>
+    private static bool DeclaresProviderPlugin(INamespaceSymbol scope) =>
+        scope.GetTypeMembers().Any(type => type.AllInterfaces.Any(contract => contract.Name == "IDbContextOptionsExtension"))
+        || scope.GetNamespaceMembers().Any(DeclaresProviderPlugin);
 
     private static bool IsEntityFrameworkOrProvider(string assemblyName) =>
         assemblyName.StartsWith("Microsoft.EntityFrameworkCore", StringComparison.Ordinal)

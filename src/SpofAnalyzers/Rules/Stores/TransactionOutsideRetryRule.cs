@@ -25,7 +25,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
     public override IReadOnlyList<string> CalledMethodNames =>
-        ["BeginTransaction", "BeginTransactionAsync", "EnableRetryOnFailure"];
+        ["BeginTransaction", "BeginTransactionAsync", "UseTransaction", "UseTransactionAsync", "EnableRetryOnFailure"];
 
     public override IReadOnlyList<string> CreatedTypeNames => ["TransactionScope"];
 
@@ -59,7 +59,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
             .FindMentions("CreateExecutionStrategy", context, cancellationToken)
             .Any(name => !context.Sources.IsAnalyzed(name.SyntaxTree));
 
-    /// <summary>Returns the context that begins a transaction, or the contexts that save within a <c>TransactionScope</c>.</summary>
+    /// <summary>Returns the context that begins or joins a transaction, or the contexts that save within a <c>TransactionScope</c>.</summary>
     private static IEnumerable<ITypeSymbol?> FindContextTypes(
         IOperation transaction,
         FactContext context,
@@ -68,8 +68,10 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
     {
         if (transaction is IInvocationOperation call)
         {
+            var endsTransaction = call.Arguments.FindArgument("transaction") is { ConstantValue.HasValue: true };
             return
-                call.GetReceiver()?.UnwrapConversions()
+                !endsTransaction
+                && call.GetReceiver()?.UnwrapConversions()
                     is IPropertyReferenceOperation { Property.Name: "Database", Instance.Type: var type }
                 ? [type]
                 : [];

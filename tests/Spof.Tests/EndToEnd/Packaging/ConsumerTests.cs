@@ -77,9 +77,10 @@ public sealed class ConsumerTests(ConsumerBuild build)
     }
 
     [Fact]
-    public void Only_configuration_files_catalogs_and_the_stage_are_added_and_each_only_once() =>
+    public void Only_the_project_its_configuration_files_catalogs_and_the_stage_are_added_and_each_only_once() =>
         Assert.Equal(
             [
+                "OwnAdditionalFile.csproj",
                 "OwnAdditionalFile.settings.json",
                 "appsettings.Production.json",
                 "appsettings.json",

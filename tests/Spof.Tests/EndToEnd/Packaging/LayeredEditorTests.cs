@@ -25,8 +25,6 @@ public sealed class LayeredEditorTests(PackedPackage package) : PackageTestBase(
 
         var addHandler = (await editor.GetFixesAsync(solution[Setup], client))[0];
         text = Editor.Apply(text, Editor.GetEdits(addHandler, solution[Setup]));
-        solution.Write(Core, Editor.Apply(solution.Read(Core), Editor.GetEdits(addHandler, solution[Core])));
-        await editor.TypeAsync(solution[Core], solution.Read(Core));
         await editor.TypeAsync(solution[Setup], text);
         Assert.Empty(await editor.GetSquigglesAsync(solution[Setup], "SPOF3001"));
 

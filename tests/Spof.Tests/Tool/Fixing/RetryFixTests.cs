@@ -4,6 +4,7 @@ namespace Spof.Tool.Tests.Fixing;
 public sealed class RetryFixTests
 {
     private const string ProgramPath = "Web/Program.cs";
+    private const string ProjectPath = "Web/Web.csproj";
     private const string Npgsql = "Npgsql.EntityFrameworkCore.PostgreSQL";
     private const string SqlServer = "Microsoft.EntityFrameworkCore.SqlServer";
     private const string Context =
@@ -18,12 +19,10 @@ public sealed class RetryFixTests
     [InlineData("db.Rows.Take(20).ToListAsync()", "EnableRetryOnFailure")]
     [InlineData("{ db.Rows.Add(new(1)); db.SaveChanges(); }", "AddInterceptors")]
     [InlineData("db.SaveChangesAsync()", "AddInterceptors")]
-    [InlineData("db.Rows.AsAsyncEnumerable()", "AddInterceptors")]
-    [InlineData("{ foreach (var row in db.Rows) { } }", "AddInterceptors")]
+    [InlineData("{ foreach (var row in db.Rows) { } }", "EnableRetryOnFailure")]
     [InlineData("db.Rows.ExecuteDelete()", "AddInterceptors")]
     [InlineData("db.Database.BeginTransaction()", "AddInterceptors")]
     [InlineData("{ db.Rows.Count(); Unrestored.Run(db); }", "AddInterceptors")]
-    [InlineData("{ try { db.Rows.Count(); } catch (InvalidOperationException) { throw; } }", "AddInterceptors")]
     public async Task The_retries_of_EF_Core_are_used_only_if_all_code_allows_them(string body, string expected)
     {
         using var folder = Create(Registration, "(Db db) => " + body, Context);
@@ -37,10 +36,10 @@ public sealed class RetryFixTests
     [InlineData(
         "Pomelo.EntityFrameworkCore.MySql",
         "UseMySql(text, ServerVersion.AutoDetect(text))",
-        "MySqlFailover.Read(text, ServerVersion.AutoDetect)"
+        "MySqlRetryInterceptor.Detect(() => ServerVersion.AutoDetect(text))"
     )]
-    [InlineData("MySql.EntityFrameworkCore", "UseMySQL(text)", "MySqlFailoverInterceptor")]
-    [InlineData(SqlServer, "UseSqlServer(text, sql => sql.UseUnrestored())", "SqlFailoverInterceptor")]
+    [InlineData("MySql.EntityFrameworkCore", "UseMySQL(text)", "MySqlRetryInterceptor")]
+    [InlineData(SqlServer, "UseSqlServer(text, sql => sql.UseUnrestored())", "SqlRetryInterceptor")]
     public async Task Other_providers_wait_for_their_server(string package, string call, string expected)
     {
         using var folder = Create(
@@ -56,13 +55,13 @@ public sealed class RetryFixTests
     }
 
     [Theory]
-    [InlineData("return await c.QueryAsync(1);", "await SqlFailoverConnection.Wrap(c).QueryAsync(1);")]
+    [InlineData("return await c.QueryAsync(1);", "await SqlRetries.OpenAsync(c);\nreturn await c.QueryAsync(1);")]
     [InlineData(
         "await c.OpenAsync(); return await c.QueryAsync(1);",
-        "await SqlFailover.OpenAsync(c); return await c.QueryAsync(1);"
+        "await SqlRetries.OpenAsync(c); return await c.QueryAsync(1);"
     )]
-    [InlineData("await Get(); Task Get(System.Data.IDbTransaction t = null) => c.QueryAsync(1, t);", "Wrap(c).QueryAsync(1, t)")]
-    public async Task The_connection_of_a_Dapper_command_is_wrapped_unless_it_is_open(string code, string expected)
+    [InlineData("c.Execute(1); c.Execute(2);", "SqlRetries.Open(c);\nc.Execute(1); c.Execute(2);")]
+    public async Task The_connection_of_Dapper_commands_is_opened_once_with_retries(string code, string expected)
     {
         using var folder = Create(
                 "",
@@ -75,10 +74,12 @@ public sealed class RetryFixTests
         Assert.Contains(expected, folder.Read(ProgramPath));
     }
 
-    [Fact]
-    public async Task The_connection_of_another_library_keeps_its_type()
+    [Theory]
+    [InlineData("c.Execute(1); Console.Write(c);")]
+    [InlineData("c.Execute(1); using var scope = new System.Transactions.TransactionScope(); c.Execute(2);")]
+    public async Task A_connection_that_must_be_closed_between_commands_is_not_opened(string code)
     {
-        using var folder = Create("", "() => { using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); c.Insert(1); }")
+        using var folder = Create("", $"() => {{ using var c = new Microsoft.Data.SqlClient.SqlConnection(args[0]); {code} }}")
             .Add("Web/Usings.cs", "global using Dapper;");
 
         await folder.WriteAsync("SPOF2003");
@@ -113,7 +114,7 @@ public sealed class RetryFixTests
         await folder.WriteAsync("SPOF2003");
 
         Assert.Contains("AddInterceptors", folder.Read(ProgramPath));
-        Assert.Contains("SqlFailover.Open(c)", folder.Read(ProgramPath));
+        Assert.Contains("SqlRetries.Open(c)", folder.Read(ProgramPath));
     }
 
     [Fact]
@@ -123,7 +124,7 @@ public sealed class RetryFixTests
                 Registration.Replace("]))", "], sql => sql.EnableRetryOnFailure()))"),
                 "(Db db) => Orders.Save(db)"
             )
-            .Add("Web/Web.csproj", CreateProject("<ProjectReference Include='../Data/Data.csproj' />"))
+            .Add(ProjectPath, CreateProject("<ProjectReference Include='../Data/Data.csproj' />"))
             .Add(
                 "Data/Data.csproj",
                 CreateProject($"<PackageReference Include='{SqlServer}' Version='10.0.0' />").Replace("Sdk.Web", "Sdk")
@@ -135,8 +136,8 @@ public sealed class RetryFixTests
 
         await folder.WriteAsync("SPOF2004");
 
-        Assert.Equal([ProgramPath], folder.ChangedPaths);
-        Assert.Contains("public sealed class", folder.Read("Data/TransactionAwareStrategy.cs"));
+        Assert.Equal([ProgramPath, ProjectPath], folder.ChangedPaths);
+        Assert.Contains("internal sealed class", folder.Read("Web/TransactionAwareStrategy.cs"));
     }
 
     [Fact]
@@ -197,7 +198,7 @@ public sealed class RetryFixTests
 
         await folder.WriteAsync(rule);
 
-        Assert.Equal([ProgramPath], folder.ChangedPaths);
+        Assert.Equal([ProgramPath, ProjectPath], folder.ChangedPaths);
         Assert.Equal(before, await folder.RunAsync("routes", "-v", "detailed"));
     }
 
@@ -205,14 +206,15 @@ public sealed class RetryFixTests
     public async Task An_unsafe_edit_needs_consent()
     {
         using var folder = Create(
-            Client.Replace("));", ")).ConfigureHttpClient(c => c.Timeout = TimeSpan.Parse(args[0]));"),
-            Call
+            Client.Replace("));", ")).ConfigurePrimaryHttpMessageHandler(() => new Audit());"),
+            Call,
+            "class Audit : DelegatingHandler;"
         );
 
-        await folder.AssertBlockedAsync("not a constant", "SPOF3001");
+        await folder.AssertBlockedAsync("Another handler", "SPOF3001");
         await folder.WriteAsync("SPOF3001", "--unsafe");
 
-        Assert.Equal([ProgramPath], folder.ChangedPaths);
+        Assert.Equal([ProgramPath, ProjectPath], folder.ChangedPaths);
     }
 
     [Theory]
@@ -227,18 +229,57 @@ public sealed class RetryFixTests
             """(Db db, IHttpClientFactory f) => f.CreateClient("a").GetStringAsync("/" + db.SaveChanges())""",
             Context
         );
-        folder.Add("Web/Web.csproj", folder.Read("Web/Web.csproj").Replace("net10.0", framework));
+        folder.Add(ProjectPath, folder.Read(ProjectPath).Replace("net10.0", framework));
 
         Assert.NotEmpty(await folder.WriteAsync(rule));
         Assert.Equal(isFixed, folder.ChangedPaths.Length > 0);
+    }
+
+    [Theory]
+    [InlineData("net10.0", "", "10.0.0")]
+    [InlineData("net8.0", "", "9.2.0")]
+    [InlineData("net10.0", "9.0.5", "9.2.0")]
+    [InlineData("net8.0", "8.0.0", null)]
+    public async Task The_package_fits_the_framework_and_downgrades_nothing(
+        string framework,
+        string httpVersion,
+        string? expected
+    )
+    {
+        var reference =
+            httpVersion == "" ? "" : $"""<PackageReference Include="Microsoft.Extensions.Http" Version="{httpVersion}" />""";
+        using var folder = Create(Client, Call).Add(ProjectPath, CreateProject(reference).Replace("net10.0", framework));
+
+        var fix = Assert.Single(await folder.WriteAsync("SPOF3001"))!;
+
+        Assert.Contains(
+            expected is null ? "Update Microsoft.Extensions.Http to 8.0.1" : $"Http.Resilience\" Version=\"{expected}\"",
+            $"{fix["reason"]}{folder.Read(ProjectPath)}"
+        );
+    }
+
+    [Fact]
+    public async Task The_version_of_the_package_goes_into_the_central_file()
+    {
+        const string Central =
+            "<Project>\n  <ItemGroup>\n    <PackageVersion Include=\"Polly\" Version=\"8.9.1\" />\n  </ItemGroup>\n</Project>\n";
+        using var folder = Create(Client, Call).Add(ProjectPath, CreateProject("")).Add("Directory.Packages.props", Central);
+
+        await folder.WriteAsync("SPOF3001");
+
+        Assert.Contains("""<PackageReference Include="Microsoft.Extensions.Http.Resilience" />""", folder.Read(ProjectPath));
+        Assert.Contains(
+            "Http.Resilience\" Version=\"10.0.0\" />\n    <PackageVersion Include=\"Polly\"",
+            folder.Read("Directory.Packages.props")
+        );
     }
 
     [Fact]
     public async Task A_file_outside_the_project_is_not_overwritten()
     {
         using var folder = Create(Client, Call)
-            .Add("Web/HttpRetryHandler.cs", "// Mine")
-            .Add("Web/Web.csproj", CreateProject("<Compile Remove='HttpRetryHandler.cs' />"));
+            .Add("Web/HttpRetries.cs", "// Mine")
+            .Add(ProjectPath, CreateProject("<Compile Remove='HttpRetries.cs' />"));
 
         await folder.AssertBlockedAsync("exists", "SPOF3001");
     }
@@ -250,7 +291,7 @@ public sealed class RetryFixTests
         """builder.Services.AddDbContext<Db>(o => o.UseNpgsql(args[0]));""",
         "(Db db) => db.Rows.ExecuteDelete()"
     )]
-    [InlineData("SPOF2003", "", """() => new Npgsql.NpgsqlConnection(args[0]).Execute("q")""")]
+    [InlineData("SPOF2003", "", """() => { using var c = new Npgsql.NpgsqlConnection(args[0]); c.Execute("q"); }""")]
     public async Task A_patch_creates_the_helper(string rule, string setup, string handler)
     {
         using var folder = Create(setup, handler, Context, Npgsql).Add("Web/Usings.cs", "global using Dapper;");
@@ -263,7 +304,7 @@ public sealed class RetryFixTests
 
     private static FixFolder Create(string setup, string handler, string types = "", string package = SqlServer) =>
         new(
-            ("Web/Web.csproj", CreateProject($"<PackageReference Include='{package}' Version='9.0.0' />")),
+            (ProjectPath, CreateProject($"<PackageReference Include='{package}' Version='9.0.0' />")),
             (
                 ProgramPath,
                 $"var builder = WebApplication.CreateBuilder(args);\n{setup}\nvar app = builder.Build();\napp.MapPost(\"/\", {handler});\napp.Run();\n{types}"

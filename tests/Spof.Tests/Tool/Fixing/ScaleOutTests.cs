@@ -35,17 +35,6 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
-    public async Task A_lock_in_MySQL_needs_consent_because_a_cluster_may_deny_it()
-    {
-        const string MySql =
-            """builder.Services.AddDbContext<Shop>(o => o.UseMySQL(builder.Configuration.GetConnectionString("Shop")!));""";
-        using var folder = Create(MySql, GetShop + "shop.Database.Migrate();", packages: "MySql.EntityFrameworkCore")
-            .Add("web.yaml", Deployment.Replace("replicas: 1", "replicas: 2"));
-
-        await folder.AssertBlockedAsync("allows GET_LOCK", "SPOF4013");
-    }
-
-    [Fact]
     public async Task A_migration_and_its_seeding_get_one_lock_before_the_replica()
     {
         const string Setup = "shop.Database.Migrate();\nif (!shop.Rows.Any()) { shop.Rows.Add(new(1)); shop.SaveChanges(); }";
@@ -54,7 +43,7 @@ public sealed class ScaleOutTests
         var fix = await WriteAsync(folder, "--unsafe");
 
         Assert.StartsWith("migrate and seed under a database lock, then run 2 replicas", $"{fix["summary"]}");
-        Assert.Contains($"Acquire(shop.Database);\n{Setup}\nmigrationLock.Dispose();\n", folder.Read(ProgramPath));
+        Assert.Contains($"Acquire(shop.Database);\n{Setup}\nmigrationLock?.Dispose();\n", folder.Read(ProgramPath));
         Assert.Contains("DistributedLock.Postgres", folder.Read("Web/Web.csproj"));
     }
 
@@ -225,60 +214,12 @@ public sealed class ScaleOutTests
         Assert.Equal(hasNoDoubt, HasNoKnownDoubt(await WriteAsync(folder)));
     }
 
-    [Theory]
-    [InlineData(Worker, "if (last != DateTime.Today) { last = DateTime.Today; " + Bill + " }", "remembers 'last'")]
-    [InlineData(
-        "foreach (var tenant in args) builder.Services.AddSingleton<IHostedService>(p => new Billing(p.GetService<IServiceScopeFactory>()!));",
-        Bill,
-        "several objects of this class"
-    )]
-    public async Task A_timer_is_not_claimed_if_its_runs_differ(string registration, string work, string reason)
-    {
-        var loop = $"var last = DateTime.MinValue; while (true) {{ {work} await Task.Delay(5000, stop); }}";
-        using var folder = Create(Database + registration, types: CreateWorker(loop));
-
-        await folder.AssertBlockedAsync(reason, "SPOF7001", "--unsafe");
-    }
-
     [Fact]
     public async Task A_migration_that_nothing_awaits_blocks_the_replica()
     {
         using var folder = Create(Database, GetShop + "_ = shop.Database.MigrateAsync();");
 
         await folder.AssertBlockedAsync("would migrate or seed the database at the same time", "SPOF7001", "--unsafe");
-    }
-
-    [Theory]
-    [InlineData(
-        "using var timer = new PeriodicTimer(TimeSpan.FromHours(1)); while (await timer.WaitForNextTickAsync(stop))",
-        "",
-        "timer.Period"
-    )]
-    [InlineData("while (!stop.IsCancellationRequested)", "\nawait Task.Delay(5000, stop);", "TimeSpan.FromMilliseconds(5000)")]
-    public async Task A_timer_claims_each_period_with_consent_to_its_table(string loop, string delay, string period)
-    {
-        using var folder = Create(Database + Worker, types: CreateWorker($"{loop}\n{{\n{Bill}{delay}\n}}"));
-
-        await folder.AssertBlockedAsync("steps are unsafe", "SPOF7001");
-        var fix = await WriteAsync(folder, "--unsafe");
-
-        Assert.Contains($"""JobLease.TryClaim(scopes.CreateScope, "Web.Billing", {period});""", folder.Read(ProgramPath));
-        Assert.Contains("CREATE TABLE job_leases", $"{fix["cautions"]}");
-        Assert.Contains("Deploy the code with one instance first", $"{fix["cautions"]}");
-        Assert.DoesNotContain("Each instance runs", $"{fix["cautions"]}");
-    }
-
-    [Fact]
-    public async Task The_lock_of_a_migration_does_not_hide_the_timer_after_it()
-    {
-        const string Migration =
-            "var setup = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>();\nsetup.Database.Migrate();";
-        var body = $"{Migration}\nwhile (true) {{ try {{ {Bill} }} catch {{ }} await Task.Delay(5000, stop); }}";
-        using var folder = Create(Database + Worker, types: CreateWorker(body));
-
-        var output = Unwrap(await folder.RunAsync("fix", "web", "--unsafe"));
-
-        Assert.Matches("under a database lock.*run Billing once per period", output);
     }
 
     [Fact]
@@ -302,12 +243,43 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
-    public async Task A_timer_without_a_fixed_period_blocks_the_replica()
+    public async Task A_timer_blocks_the_replica_also_after_a_locked_migration()
     {
-        var loop = $"while (true) {{ {Bill} await Task.Delay(DateTime.Today.AddDays(1) - DateTime.Now, stop); }}";
-        using var folder = Create(Database + Worker, types: CreateWorker(loop));
+        const string Migration =
+            "var setup = scopes.CreateScope().ServiceProvider.GetRequiredService<Shop>();\nsetup.Database.Migrate();";
+        var body = $"{Migration}\nwhile (true) {{ try {{ {Bill} }} catch {{ }} await Task.Delay(5000, stop); }}";
+        using var folder = Create(Database + Worker, types: CreateWorker(body));
 
         await folder.AssertBlockedAsync("would repeat the timer of Billing", "SPOF7001", "--unsafe");
+    }
+
+    [Fact]
+    public async Task The_lock_for_another_server_is_left_to_the_owner()
+    {
+        using var folder = Create(
+                Database.Replace("UseNpgsql", "UseMySQL"),
+                GetShop + "shop.Database.Migrate();",
+                packages: "MySql.EntityFrameworkCore"
+            )
+            .Add("web.yaml", Deployment.Replace("replicas: 1", "replicas: 2"));
+
+        await folder.AssertBlockedAsync("DistributedLock.MySql", "SPOF4013");
+    }
+
+    [Fact]
+    public async Task The_keys_get_a_table_in_the_context_whose_migration_the_owner_adds()
+    {
+        using var folder = Create(Database + "\n" + Cookies);
+
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Contains(".PersistKeysToDbContext<Shop>();", folder.Read(ProgramPath));
+        Assert.Matches(
+            @"(?s)DbContext\(options\), IDataProtectionKeyContext .*DbSet<DataProtectionKey>",
+            folder.Read(ProgramPath)
+        );
+        Assert.Contains("Microsoft.AspNetCore.DataProtection.EntityFrameworkCore", folder.Read("Web/Web.csproj"));
+        Assert.Contains("dotnet ef migrations add", $"{fix["cautions"]}");
     }
 
     [Fact]
@@ -622,7 +594,7 @@ public sealed class ScaleOutTests
         await WriteAsync(folder, "--unsafe");
 
         Assert.Matches(
-            """Acquire\(.*NpgsqlFactory.Instance, host.Configuration.GetConnectionString\("Shop"\)\);\s+if """,
+            """Acquire\(.*NpgsqlConnection\(host.Configuration.GetConnectionString\("Shop"\)\)\);\s+if """,
             folder.Read(ProgramPath)
         );
     }
