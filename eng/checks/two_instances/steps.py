@@ -149,6 +149,7 @@ def observe(version, start_database):
         pair.kill("a")
         obstacles["sign-in after an instance is killed"] = is_signed_in(guest)
         if probe := re.search(r"httpGet: \{ path: ([^,]+)", version.manifest):
+            pair.start(version.build, ["a"])
             (pair.folder / "a/appsettings.json").unlink()
             kept["local health check"] = guest.send("GET", probe[1], "a")[0] == 503
             database.process.kill()

@@ -1,3 +1,5 @@
+using Microsoft.EntityFrameworkCore;
+
 namespace Bookings;
 
 /// <summary>Issues one bill in each period. The period is its key, so it does not matter how many instances run.</summary>

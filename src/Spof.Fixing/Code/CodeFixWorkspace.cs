@@ -113,7 +113,7 @@ internal sealed partial class CodeFixWorkspace : IDisposable
             from path in paths.OfType<string>().Select(_root.GetRelativePath)
             let text = _readText(path)
             where text is not null
-            select (path, Text: SourceText.From(text))
+            select (path, Text: SourceText.From(text.TrimStart('\uFEFF')))
         ).ToList();
         var texts = string.Concat(files.Select(file => file.Text));
         var isCentral =

@@ -21,10 +21,11 @@ internal static class TextEdits
     public static Replacement AppendCall(ExpressionSyntax receiver, string call)
     {
         var dot = ((receiver as InvocationExpressionSyntax)?.Expression as MemberAccessExpressionSyntax)?.OperatorToken;
+        var lineStart = new[] { dot ?? default, receiver.GetLastToken() }.FirstOrDefault(token =>
+            token.GetPreviousToken().TrailingTrivia.Any(SyntaxKind.EndOfLineTrivia)
+        );
         var indentation =
-            dot is { } token && token.GetPreviousToken().TrailingTrivia.Any(SyntaxKind.EndOfLineTrivia)
-                ? GetIndentation(receiver.SyntaxTree, token.SpanStart)
-                : Indent(GetIndentation(receiver));
+            lineStart == default ? Indent(GetIndentation(receiver)) : GetIndentation(receiver.SyntaxTree, lineStart.SpanStart);
         return Append(receiver, $"\n{indentation}.{call}");
     }
 

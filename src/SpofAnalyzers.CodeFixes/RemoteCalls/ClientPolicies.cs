@@ -123,7 +123,8 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
         };
 
     private IEnumerable<ClientFact> Unprotected =>
-        all.Where(client => client is { Kind: not ClientKind.Library, Resilience.IsPresentOrUnknown: false }).Concat(clients);
+        all.Where(client => client is { Kind: not ClientKind.Library, Calls.Count: > 0, Resilience.IsPresentOrUnknown: false })
+            .Concat(clients);
 
     private string[] FactoryUsings => Unprotected.All(IsConstructed) ? [] : [SharedDatabase.ServicesNamespace];
 

@@ -27,12 +27,11 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
 
     /// <summary>Returns the class through which ADO.NET code opens its connections with retries.</summary>
     public HelperClass GetRetries(FixContext context) =>
-        new(Prefix + "Retries", "ConnectionRetries", ["System.Data", .. CommonUsings])
+        new(Prefix + "Retries", "ConnectionRetries", CommonUsings)
         {
             Package = Package.Polly,
             MinDotNetVersion = 6,
             Values = [("RetryOptions", FormatRetryOptions(context))],
-            Variants = [Prefix],
         };
 
     /// <summary>Returns the EF Core interceptor that retries opening a connection.</summary>
@@ -41,6 +40,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         {
             Name = Prefix + "RetryInterceptor",
             Template = "RetryInterceptor",
+            Variants = Server == Server.MySql && context.FindMention("AutoDetect") is not null ? ["AutoDetect"] : [Prefix],
 
             // From version 9.0.4, the PostgreSQL provider takes a suppressed opening as proof that the database exists.
             Values =

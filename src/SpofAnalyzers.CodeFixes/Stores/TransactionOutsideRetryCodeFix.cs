@@ -19,14 +19,7 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
     private static readonly HelperClass Strategy = new(
         "TransactionAwareStrategy",
         "TransactionAwareStrategy",
-        [
-            "System",
-            "System.Threading",
-            "System.Threading.Tasks",
-            "System.Transactions",
-            EntityFramework,
-            $"{EntityFramework}.Storage",
-        ]
+        ["System", "System.Threading", "System.Threading.Tasks", EntityFramework, $"{EntityFramework}.Storage"]
     );
 
     /// <summary>The starts of the names of EF Core methods that may write, or rely on a session, when a strategy repeats a command.</summary>

@@ -161,6 +161,22 @@ public sealed class DatabaseCodeFixTests
     }
 
     [Fact]
+    public Task An_appended_strategy_leaves_the_isolation_level_unambiguous() =>
+        new FixSolution(new TransactionOutsideRetryCodeFix(), WorkspaceKind.MSBuild)
+            .AddLibrary(
+                $$"""
+                using System.Data;
+                {{Context}}
+                public static class Orders
+                {
+                    public static void Add(IServiceCollection s, string text) => s.AddDbContext<Db>(o => o.UseNpgsql(text, n => n.EnableRetryOnFailure()));
+                    public static void Save(Db db) => db.Database.BeginTransaction(IsolationLevel.Serializable);
+                }
+                """
+            )
+            .FixAllAsync();
+
+    [Fact]
     public Task Another_interceptor_of_the_opening_makes_the_edit_unsafe() =>
         _solution
             .AddLibrary(

@@ -275,6 +275,17 @@ public sealed class RetryFixTests
     }
 
     [Fact]
+    public async Task A_project_file_keeps_its_byte_order_mark_and_line_endings()
+    {
+        using var folder = Create(Client, Call).Add(ProjectPath, "\uFEFF" + CreateProject("").ReplaceLineEndings("\r\n"));
+
+        await folder.WriteAsync("SPOF3001");
+
+        Assert.Matches("(?s)^\uFEFF<Project.*Http.Resilience", folder.Read(ProjectPath));
+        Assert.DoesNotMatch("[^\r]\n", folder.Read(ProjectPath));
+    }
+
+    [Fact]
     public async Task A_file_outside_the_project_is_not_overwritten()
     {
         using var folder = Create(Client, Call)
