@@ -23,6 +23,9 @@ internal sealed record CodeEdit(string Title, IReadOnlyList<SourceChange> Change
     /// <summary>True if only an editor offers it, because the owner must choose or complete it.</summary>
     public bool IsAlternative { get; init; }
 
+    /// <summary>True if it compiles only after a restore, or together with an earlier edit of Fix All.</summary>
+    public bool UsesMissingCode { get; init; }
+
     public static CodeEdit Refuse(string reason) => new("", []) { UnsafeReason = reason, Refusal = reason };
 }
 

@@ -87,8 +87,6 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
         }
 
         var helpers = edit.Changes.Select(change => change.Helper?.Name).OfType<string>().ToList();
-        var isIncomplete =
-            edit.Changes.Any(change => change is NewPackage) || context.PlannedChanges.Any(change => change.Helper is not null);
         var changed = SourceChange.Apply(context.Solution, edit.Changes);
         var projects = changed.GetChanges(context.Solution).GetProjectChanges();
         foreach (var id in projects.SelectMany(project => project.GetChangedDocuments().Concat(project.GetAddedDocuments())))
@@ -96,7 +94,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             var before = await GetErrorsAsync(context.Solution.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
             var after = await GetErrorsAsync(changed.GetDocument(id), context.CancellationToken).ConfigureAwait(false);
             if (
-                after.Find(error => !(isIncomplete && IsExpected(error)) && Count(after, error) > Count(before, error)) is
+                after.Find(error => !(edit.UsesMissingCode && IsExpected(error)) && Count(after, error) > Count(before, error)) is
                 { } added
             )
             {

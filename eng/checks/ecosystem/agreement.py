@@ -34,7 +34,11 @@ def _check_outages(risks: list[Document], run: RunCommand) -> Iterator[str]:
     for finding in risks:
         if finding["ruleId"] != "SPOF7001" or finding["modes"] == ["start"]:
             continue
-        result = json.loads(run("fail", finding["nodeId"], "--target", finding["targetId"], "--format", "json"))
+        output = run("fail", finding["nodeId"], "--target", finding["targetId"], "--format", "json")
+        if not output:
+            yield f"'spof fail {finding['nodeName']}' gives no result"
+            continue
+        result = json.loads(output)
         down = {
             service["name"]: {route["name"] for route in service.get("routes", []) if route["state"] == "down"}
             for target in result["targets"]

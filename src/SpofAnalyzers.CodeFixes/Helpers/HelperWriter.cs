@@ -7,6 +7,7 @@ internal sealed class HelperWriter(FixContext context)
 {
     private readonly List<SourceChange> _additions = [];
     private string? _refusal;
+    private bool _usesMissingCode;
 
     /// <summary>For a new file, <c>dotnet format</c> adds a Compile item, which fails the build with NETSDK1022.</summary>
     private bool CanAddFile => context.Solution.Workspace.Kind != WorkspaceKind.MSBuild;
@@ -22,6 +23,7 @@ internal sealed class HelperWriter(FixContext context)
         var namesakes = FindNamesakes(helper).ToList();
         var declared = namesakes.Find(other => visible.Contains(other.Assembly) && other.Declaration.Contains(member))
             ?? Declare(helper, CodeSnippets.NumberNames(helper.Name).Except(namesakes.Select(other => other.Name)).First(), node);
+        _usesMissingCode |= context.PlannedChanges.Any(change => change.Helper == declared);
         Import(node, declared.Namespace);
         return declared.Name;
     }
@@ -38,6 +40,7 @@ internal sealed class HelperWriter(FixContext context)
         {
             var reference = PackageVersions.Choose(package, context.GetProject(node), context, out var refusal);
             _refusal ??= refusal;
+            _usesMissingCode = true;
             _additions.AddRange(reference is null ? [] : [reference]);
         }
     }
@@ -45,7 +48,7 @@ internal sealed class HelperWriter(FixContext context)
     /// <summary>Returns the edit with all that its changes need, or a refusal if a project cannot get that.</summary>
     public CodeEdit Complete(CodeEdit edit) =>
         edit.Changes.Count == 0 ? edit
-        : _refusal is null ? edit with { Changes = [.. edit.Changes, .. _additions] }
+        : _refusal is null ? edit with { Changes = [.. edit.Changes, .. _additions], UsesMissingCode = _usesMissingCode }
         : CodeEdit.Refuse(_refusal);
 
     private static string Indent(string text) => Regex.Replace(text, "(?m)^(?=.)", "    ");

@@ -14,8 +14,8 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
 {
     public const string ResilienceNamespace = "Microsoft.Extensions.Http.Resilience";
 
-    /// <summary>The methods with which a Polly policy selects responses, such as 404, that a healthy server may give.</summary>
-    private static readonly string[] ResultFilters = ["OrResult", "HandleResult"];
+    /// <summary>The members with which a Polly policy selects responses, such as 404, that a healthy server may give.</summary>
+    private static readonly string[] ResultFilters = ["OrResult", "HandleResult", "ShouldHandle"];
 
     /// <summary>Repeats the call with which most other clients of the application get their retries.</summary>
     public CodeEdit? FollowConvention()
@@ -141,10 +141,18 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
             return "Its timeout may cancel a slow answer.";
         }
 
+        if (
+            step.Call.Syntax != step.SetupCall.Syntax
+            || step.AddedResilience is { HasCircuitBreaker: true } or { HasFallback: true }
+        )
+        {
+            return "It may do more than retry, such as share a circuit breaker or add the credentials of another client.";
+        }
+
         var code = Callees
             .Get(context.Application)
             .Search(step.Call.Arguments.Skip(1), Callees.GetCalls, context.CancellationToken);
-        return code.GetNodes().SelectMany(Callees.GetCalls).Any(call => ResultFilters.Contains(call.TargetMethod.Name))
+        return code.GetNodes().SelectMany(body => body.Syntax.DescendantTokens()).Any(name => ResultFilters.Contains(name.Text))
             ? "It may also repeat a request after an answer that is no fault."
             : null;
     }

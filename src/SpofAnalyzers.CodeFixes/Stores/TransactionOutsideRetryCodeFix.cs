@@ -76,6 +76,7 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         return edits[0]! with
         {
             Changes = [.. edits.SelectMany(edit => edit!.Changes)],
+            UsesMissingCode = edits.Exists(edit => edit!.UsesMissingCode),
             UnsafeReason = edits[0]!.UnsafeReason ?? FindRepeatedCommand(context),
             Caution = "Outside transactions, your retries still repeat a save or bulk update whose commit was not answered.",
         };

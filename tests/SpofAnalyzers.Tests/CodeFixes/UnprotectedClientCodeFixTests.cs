@@ -79,6 +79,22 @@ public sealed class UnprotectedClientCodeFixTests
         Assert.Contains(expected, await solution.FixAllAsync());
     }
 
+    [Theory]
+    [InlineData(
+        """Add(services.AddHttpClient("b")); static void Add(IHttpClientBuilder b) => b.AddPolicyHandler(POLICY).AddHttpMessageHandler<Token>()"""
+    )]
+    [InlineData("""{ var policy = POLICY; services.AddHttpClient("b").AddPolicyHandler(policy); }""")]
+    public async Task A_convention_that_does_more_or_is_out_of_scope_is_not_applied_in_bulk(string other)
+    {
+        const string Policy =
+            "Polly.AsyncRetryTResultSyntax.RetryAsync(Polly.Extensions.Http.HttpPolicyExtensions.HandleTransientHttpError(), 3)";
+        const string Earlier = "Console.Write(await new HttpClient().GetStringAsync(args[0]));";
+
+        var text = await Create($"{Earlier}{other.Replace("POLICY", Policy)};\n{Typed}", "http").FixAllAsync();
+
+        Assert.Contains($"<Vendor>()\n    .{Handler};", text);
+    }
+
     [Fact]
     public async Task The_standard_handler_of_other_clients_is_offered_first_with_its_timeout()
     {
