@@ -35,30 +35,20 @@ public static class SystemAnalyzer
     {
         system = CodePremises.RemoveDenied(system);
 
-        // Both rules report the same state. A pattern that turns off all system rules does not mean the code rule.
+        // A pattern that turns off all system rules does not mean the state, which SPOF7060 names in stored settings.
         var isStateIgnored =
             IsTurnedOff(RuleIds.CriticalState) || rules.Contains(new(RuleIds.StateBlocksScaleOut, FindingLevel.None));
-        var projects = isStateIgnored ? [.. system.Projects.Select(project => project with { State = [] })] : system.Projects;
-        system = DeploymentFindingRefiner.Refine(system with { Projects = projects }, IsTurnedOff);
+        system = DeploymentFindingRefiner.Refine(StateSelector.Select(system, isStateIgnored), IsTurnedOff);
         var uses = new UseIndex(system);
         return system with
         {
-            Projects = [.. projects.Select(RemoveUnusedState)],
             CodeFindings = system.CodeFindings.RemoveAll(finding => IsIgnoredState(finding) || IsUnusedLibraryClient(finding)),
         };
-
-        CodeProject RemoveUnusedState(CodeProject project) =>
-            project with
-            {
-                State = [.. project.State.Select(state => uses.FindState(project.Id, state)).OfType<StateHolder>()],
-            };
 
         bool IsUnusedLibraryClient(CodeFinding finding) =>
             finding.Properties.IsRegisteredByLibrary && uses.Find(finding)?.Usage == CodeUsage.Unreached;
 
-        bool IsIgnoredState(CodeFinding finding) =>
-            (finding.Rule.IsAboutInstances && IsTurnedOff(finding.RuleId))
-            || (isStateIgnored && finding is { Rule.Subject: RuleSubject.Memory, Properties.HoldsConnections: false });
+        bool IsIgnoredState(CodeFinding finding) => finding.Rule.IsAboutInstances && IsTurnedOff(finding.RuleId);
 
         bool IsTurnedOff(string ruleId) => SeverityPolicy.FindSetting(ruleId, rules) is { Level: FindingLevel.None };
     }

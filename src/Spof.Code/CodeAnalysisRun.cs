@@ -83,6 +83,7 @@ internal sealed class CodeAnalysisRun
         );
         AnalyzeProgramsAndRunRules(order);
         HostedKeyStorageFilter.RemoveFindingsOfHostedProjects(order, _projects, _parallelOptions.CancellationToken);
+        TracedHostFinder.AddFindings(order, _projects, _parallelOptions.CancellationToken);
         RemoveUnreachedPackageFindings();
         _options.Compilations.RemoveUnusedSince(scan);
         _cache.DeleteExpiredEntries();

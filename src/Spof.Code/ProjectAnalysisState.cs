@@ -115,6 +115,12 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         }
     }
 
+    /// <inheritdoc cref="ProjectAnalyzer.AnalyzeAddress"/>
+    public ProjectRuleResult AnalyzeAddress(SyntaxToken literal, Server server, CancellationToken cancellationToken) =>
+        _analyzer?.AnalyzeAddress(literal, server, cancellationToken) ?? new();
+
+    public void AddFindings(IEnumerable<CodeFinding> findings) => Findings = Findings.AddRange(findings);
+
     public void CreateCompilation(IEnumerable<CSharpCompilation> referenced, CompilationCache cache)
     {
         CSharpCompilation[] projects = [.. referenced];

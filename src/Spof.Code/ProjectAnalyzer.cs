@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Spof.Code.Caching;
 using Spof.Code.Facts;
 using Spof.Code.Mapping;
+using Spof.Libraries;
 using Spof.Shared;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
@@ -86,6 +87,14 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         return MapFindings(findings, context, cancellationToken).Result;
     }
 
+    /// <summary>Applies the rule about hard-coded hosts to a literal that is known to reach a client.</summary>
+    public ProjectRuleResult AnalyzeAddress(SyntaxToken literal, Server server, CancellationToken cancellationToken)
+    {
+        var context = CreateContext();
+        var finding = HardCodedEndpointRule.AnalyzeLiteral(literal, server, context, cancellationToken);
+        return MapFindings(finding is null ? [] : [finding], context, cancellationToken).Result;
+    }
+
     private string HashAllSettings() => HashSettings(project, scanOptions) + project.Application?.SettingsHash;
 
     /// <summary>Hashes everything that the analysis of a project reads besides the compilations.</summary>
@@ -130,7 +139,10 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         );
         var fileFindings = application?.GetFindings(_compilation, cancellationToken)
             ?? CatalogRuleRunner.AnalyzeFiles(context, trees, configurationPaths, cancellationToken);
-        var findings = factFindings.Concat(fileFindings).ToList();
+        var findings = factFindings
+            .Concat(fileFindings)
+            .Concat(HardCodedEndpointRule.AnalyzeOutsideServer(facts, context, cancellationToken))
+            .ToList();
         var (result, reported) = MapFindings(findings, context, cancellationToken);
 
         // State that is suppressed, accepted or never created does not keep a program from running two instances.
@@ -200,9 +212,13 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
     private RuleRun MapFindings(IEnumerable<RuleFinding> findings, FactContext context, CancellationToken cancellationToken)
     {
         var unusedClasses = CreateUnusedClassFinder(context, cancellationToken);
-        var relocated = findings.Select(f => f.RelocateInto(_compilation)).OfType<RuleFinding>();
+
+        // A hard-coded host stays at its literal, also if another project passes it to this one.
+        var relocated = findings
+            .Select(f => f.Properties.ContainsKey(FindingKeys.IsHardCoded) ? f : f.RelocateInto(_compilation))
+            .OfType<RuleFinding>();
         var reported = relocated.Select(f => IsInUnusedClass(f, unusedClasses) ? MarkAsUnused(f) : f).ToArray();
-        var afterSuppression = reported.Select(f => CompilerSuppressions.Apply(f, _compilation)).ToArray();
+        var afterSuppression = reported.Select(f => CompilerSuppressions.Apply(f, GetCompilation(f, context))).ToArray();
         var mapped = afterSuppression
             .OfType<RuleFinding>()
             .Select(f => (Original: f, Finding: MapFinding(f, context, cancellationToken)))
@@ -216,11 +232,19 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
             [
                 .. reported.Where((f, i) => afterSuppression[i] is null && !f.DependsOnDeployment).Select(f => f.Rule.Id),
             ],
-            Findings = [.. mapped.Where(f => !f.Original.DependsOnDeployment).Select(f => f.Finding)],
+            Findings =
+            [
+                .. mapped
+                    .Where(f => !f.Original.DependsOnDeployment || f.Finding.Properties.IsAlternative)
+                    .Select(f => f.Finding),
+            ],
             DeferredFindings = [.. mapped.Select(f => mapper.ToDeferredFinding(f.Original, f.Finding)).OfType<DeferredFinding>()],
         };
         return new(result, [.. mapped.Select(f => f.Original)]);
     }
+
+    private Compilation GetCompilation(RuleFinding finding, FactContext context) =>
+        (finding.Location.SourceTree is { } tree ? context.Sources.FindContainingCompilation(tree) : null) ?? _compilation;
 
     /// <summary>Makes a finding a note that no deployment can raise.</summary>
     private static RuleFinding MarkAsUnused(RuleFinding finding) =>
@@ -232,14 +256,18 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
 
     private CodeFinding MapFinding(RuleFinding finding, FactContext context, CancellationToken cancellationToken)
     {
+        var compilation = GetCompilation(finding, context);
         var acceptance = AcceptanceInCode.FindCovering(
             finding.Rule.Id,
             finding.Location,
-            _compilation,
+            compilation,
             context.GetSemanticModel,
             cancellationToken
         );
-        var codeFinding = FindingMapper.ToCodeFinding(finding, project.File.LogicalName);
+        var codeFinding = FindingMapper.ToCodeFinding(
+            finding,
+            compilation == _compilation ? project.File.LogicalName : compilation.Assembly.Name
+        );
         return codeFinding with { Stated = FindingMapper.ToDeclaredAcceptance(acceptance) };
     }
 

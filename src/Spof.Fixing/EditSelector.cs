@@ -7,9 +7,6 @@ namespace Spof.Fixing;
 /// <param name="assessment">The result that contains the findings.</param>
 internal sealed class EditSelector(Assessment assessment)
 {
-    /// <summary>The code rules that are reported as evidence of a system finding, and whose fix resolves that finding.</summary>
-    private static readonly string[] MergedCodeRuleIds = [RuleIds.RedisBlocksStartup, RuleIds.CriticalState];
-
     /// <summary>
     /// Returns the findings that are not accepted risks, in the order of <c>spof advise</c>. Findings without advice follow in
     /// the order of their rank.
@@ -47,7 +44,7 @@ internal sealed class EditSelector(Assessment assessment)
     /// <summary>Returns the findings of code rules that a finding stands for.</summary>
     public IEnumerable<CodeFinding> GetCodeFindings(Finding finding) =>
         assessment.System.CodeFindings.Where(code =>
-            (code.RuleId == finding.RuleId || (finding.TargetId is not null && MergedCodeRuleIds.Contains(code.RuleId)))
+            (code.RuleId == finding.RuleId || (finding.TargetId is not null && code.Rule.Use == RequiredUse.Startup))
             && (finding.TargetId is not null || IsSameClient(code, finding))
             && code.Evidence is [var first, ..]
             && finding.Chain.Any(evidence => evidence.At == first.At)

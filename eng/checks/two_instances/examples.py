@@ -127,24 +127,54 @@ def send(browser, method, path, instance=None, body=None, headers=None):
     return text
 
 
+def find_answer(browser, path, status=200, body=None):
+    """Returns a function that tells whether an instance gives that answer."""
+
+    def is_on(instance):
+        answer = browser.send("GET", path, instance)
+        return answer[0] == status and body in (None, answer[1])
+
+    return is_on
+
+
 def put_item(browser, item, instance):
     send(browser, "PUT", f"/items/{item}", instance)
-
-
-def hold_seat(browser, item, instance):
-    send(browser, "PUT", f"/holds/{item}?customer={uuid.uuid4()}", instance)
+    return find_answer(browser, f"/items/{item}", body="true")
 
 
 def post_invoice(browser, item, instance):
     send(browser, "POST", "/invoices", instance, json.dumps({"id": item}), JSON)
+    return find_answer(browser, f"/items/{item}", body="true")
+
+
+def put_order(browser, item, instance):
+    send(browser, "PUT", f"/orders/{item}?item=tea", instance)
+    return find_answer(browser, f"/orders/{item}", body="tea")
+
+
+def revoke_token(browser, item, instance):
+    send(browser, "DELETE", f"/tokens/{item}", instance)
+    return find_answer(browser, f"/tokens/{item}", status=401)
+
+
+def request_code(browser, item, instance):
+    code = send(browser, "POST", f"/codes?user={item}", instance)
+    return find_answer(browser, f"/codes/{code}", body=item)
+
+
+def change_price(browser, item, instance):
+    send(browser, "PUT", f"/prices/{item}?price=1", instance)
+    for reader in INSTANCES:
+        browser.send("GET", f"/prices/{item}", reader)
+    send(browser, "PUT", f"/prices/{item}?price=2", instance)
+    return find_answer(browser, f"/prices/{item}", body="2")
 
 
 def observe_items(pair, start_store, write=put_item, takeover_seconds=2):
     def write_item(instance):
         """Returns a function that tells whether an instance has the item. Each item has its own cookies."""
-        browser, item = Browser(pair), uuid.uuid4().hex
-        write(browser, item, instance)
-        return lambda reader, seconds=2: becomes_true(lambda: browser.send("GET", f"/items/{item}", reader)[1] == "true", seconds)
+        is_on = write(Browser(pair), uuid.uuid4().hex, instance)
+        return lambda reader, seconds=2: becomes_true(lambda: is_on(reader), seconds)
 
     start_store(pair)
     start_instances(pair)
@@ -333,7 +363,10 @@ SCENARIOS = {
     "good-spof2005": define_scenario("Databases.ReplaceFile", observe_items, start_store=start_database),
     "good-spof2006": define_scenario("Databases.ReplaceMemory", observe_items, start_store=start_database),
     "good-spof2017": define_scenario("Libraries.SendMessages", observe_messages),
-    "good-spof4001": define_scenario("Web.HoldSeats", observe_items, start_store=databases.start_redis, write=hold_seat),
+    "good-spof4001-record": define_scenario("Web.KeepState", observe_items, start_store=databases.start_redis, write=put_order),
+    "good-spof4001-barrier": define_scenario("Web.KeepState", observe_items, start_store=databases.start_redis, write=revoke_token),
+    "good-spof4001-hand-over": define_scenario("Web.KeepState", observe_items, start_store=databases.start_redis, write=request_code),
+    "good-spof4001-copy": define_scenario("Web.KeepState", observe_items, start_store=databases.start_redis, write=change_price),
     "good-spof4002": define_scenario("Databases.AcceptInvoices", observe_items, start_store=start_database, write=post_invoice),
     "good-spof4003": define_scenario("Web.KeepSession", observe_items, start_store=databases.start_redis),
     "good-spof4004": define_scenario("Web.SignIn", observe_items, start_store=databases.start_redis),
@@ -346,5 +379,4 @@ SCENARIOS = {
     "good-spof4011": define_scenario("Libraries.SaveFiles", observe_items, start_store=start_azurite),
     "good-spof4012": define_scenario("Libraries.ServeTools", observe_tools),
     "good-spof4013": define_scenario("Databases.Migrate", observe_migrations),
-    "good-spof7060": define_scenario("Web.SaveCarts", observe_items, start_store=databases.start_redis),
 }

@@ -21,9 +21,11 @@ internal static class FindingKeys
     public const string RunsJobs = "runsJobs";
     public const string LostContent = "content";
     public const string CallsThirdParty = "isThirdParty";
-    public const string IsThirdPartyAddress = "thirdPartyAddress";
+    public const string IsHardCoded = "isHardCoded";
+    public const string IsOutsideServer = "isOutsideServer";
     public const string IsRegisteredByLibrary = "isRegisteredByLibrary";
     public const string HoldsConnections = "isLive";
+    public const string IsAlternative = "isAlternative";
     public const string IsInUnusedClass = "isInUnusedClass";
     public const string HasNoKnownKeyUse = "hasNoKnownKeyUse";
     public const string IsInstanceId = "isInstanceId";

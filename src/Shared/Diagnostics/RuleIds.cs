@@ -89,6 +89,8 @@ internal static class RuleIds
     public const string SlowRecovery = "SPOF7024";
     public const string MissedSlo = "SPOF7030";
     public const string StartupCycle = "SPOF7050";
+
+    /// <summary>No rule has this ID. In stored files, it stands for the findings of <see cref="CriticalState"/> in one component.</summary>
     public const string StateBlocksScaleOut = "SPOF7060";
     public const string ChangeCausesOutage = "SPOF7070";
     public const string ChangeAddsUnknown = "SPOF7071";

@@ -20,7 +20,7 @@ internal static class RiskAcceptance
         var remarks = risks.Remarks.ToList();
         var nodes = GetNamedNodesByTarget(assessment);
         var entryByFindingIndex = new Dictionary<int, RiskEntry>();
-        foreach (var entry in risks.Entries)
+        foreach (var entry in risks.Entries.SelectMany(stored => Changes.ComponentStateMigration.Migrate(stored, assessment)))
         {
             try
             {

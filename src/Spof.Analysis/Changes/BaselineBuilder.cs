@@ -87,12 +87,6 @@ public static class BaselineBuilder
             )
             {
                 DependencyCount = int.TryParse(checkedDependencies, out var count) ? count : containerCount,
-                StateCount = int.TryParse(
-                    finding.Properties.GetValueOrDefault(InMemoryStateRule.StateCountProperty),
-                    out var stores
-                )
-                    ? stores
-                    : null,
                 Client = IdentifyClient(finding),
             };
         }

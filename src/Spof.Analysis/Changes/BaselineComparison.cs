@@ -47,9 +47,10 @@ public sealed class BaselineComparison
     {
         // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
         var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => f.Rule.Subject == RuleSubject.Change) };
-        return new BaselineComparison(withoutChangeFindings, before).CompareWithBaseline(
-            applySettings ?? (assessment => assessment)
-        );
+        return new BaselineComparison(
+            withoutChangeFindings,
+            ComponentStateMigration.Migrate(before, withoutChangeFindings)
+        ).CompareWithBaseline(applySettings ?? (assessment => assessment));
     }
 
     /// <summary>
@@ -357,7 +358,6 @@ public sealed class BaselineComparison
             || affectsMoreEntryPoints
             || hasFewerInstances
             || current.DependencyCount > before.DependencyCount
-            || (_baseline.HasDetails && current.StateCount > (before.StateCount ?? 0))
         )
         {
             return FindingChangeKind.Worse;

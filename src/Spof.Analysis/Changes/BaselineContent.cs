@@ -39,9 +39,9 @@ internal static class BaselineContent
             yield return "lost retries";
         }
 
-        if (findings.Any(finding => (finding.StateCount ?? finding.DependencyCount) is not null))
+        if (findings.Any(finding => finding.DependencyCount is not null))
         {
-            yield return "added state or dependencies";
+            yield return "added dependencies";
         }
 
         if (BaselineBuilder.GetUnreadInputs(system).Any(gap => gap.ContentHash is not null))

@@ -5,14 +5,11 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Merges the findings of code rules with those of system rules. A third-party client without resilience (SPOF3001) becomes
-/// evidence of the finding about that third party. A code finding about state, startup, a probe or a queue becomes evidence of
+/// evidence of the finding about that third party. A code finding about startup, a probe or a queue becomes evidence of
 /// the system finding for the same line, unless it is accepted in the code. All other code findings are reported separately.
 /// </summary>
 public static class CodeRuleFindings
 {
-    private const string RepeatedStateReason = "another finding reports that this program keeps state in memory";
-    private const string MinorThirdPartyReason = "the primary function is not known to require this third party";
-
     internal static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings, PremiseAnswers answers)
     {
         var findings = systemFindings.ToArray();
@@ -21,7 +18,6 @@ public static class CodeRuleFindings
         var uses = new UseIndex(system);
         var premises = new CodePremises(system);
         var unmerged = new List<CodeFinding>();
-        var mergedStates = new HashSet<(string RuleId, string ProjectId)>();
         foreach (var code in system.CodeFindings)
         {
             var isMergedIntoAnalyzedTarget = false;
@@ -41,29 +37,11 @@ public static class CodeRuleFindings
             // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
             if (!isMergedIntoAnalyzedTarget)
             {
-                unmerged.Add(IsMinorThirdPartyAddress(code) ? code with { Mitigation = MinorThirdPartyReason } : code);
-            }
-            else if (code.Rule.IsAboutInstances)
-            {
-                mergedStates.Add((code.RuleId, code.ProjectId));
+                unmerged.Add(code);
             }
         }
 
-        unmerged = unmerged.ConvertAll(code =>
-            mergedStates.Contains((code.RuleId, code.ProjectId)) && !code.Properties.HoldsConnections
-                ? code with
-                {
-                    Mitigation = RepeatedStateReason,
-                }
-                : code
-        );
-
         return findings.Concat(CreateStandaloneFindings(unmerged, system, uses, answers));
-
-        bool IsMinorThirdPartyAddress(CodeFinding code) =>
-            code.Properties.IsThirdPartyAddress
-            && uses.IsInProgram(code.ProjectId)
-            && byThirdParty[code.NodeId].All(i => findings[i].Level <= FindingLevel.Note);
 
         IEnumerable<int> FindMatchingFindings(CodeFinding code)
         {
@@ -127,7 +105,7 @@ public static class CodeRuleFindings
     private static bool ReportsSameProblem(Finding systemFinding, CodeFinding code) =>
         code.Rule switch
         {
-            { IsAboutInstances: true } => systemFinding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty),
+            { IsAboutInstances: true } => false,
             { Use: RequiredUse.Startup } => systemFinding
                 is { Class: <= FailureClass.ThirdParty, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
             { IncludedIn: { } ruleId } => systemFinding.RuleId == ruleId
@@ -241,6 +219,7 @@ public static class CodeRuleFindings
             [
                 .. code.Evidence.Take(2),
             ],
+            { Properties.IsHardCoded: true } => [.. code.Evidence.DistinctBy(e => (e.At.Path, e.At.Line)).Take(2)],
             _ => [],
         };
 

@@ -70,7 +70,7 @@ internal static class SystemFindings
         var findings = SystemRuleCatalog.CreateRules(target, state).SelectMany(rule => rule.FindAll());
         return
         [
-            .. from finding in InMemoryStateRule.MergeWithSingleInstanceFindings([.. findings])
+            .. from finding in findings
             where !finding.Premises.Any(premise => answers.IsDenied(premise, FindRepository(finding)))
             select PremisePolicy.Apply(
                 finding with

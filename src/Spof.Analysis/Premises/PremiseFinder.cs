@@ -196,7 +196,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
             yield return _factory.CreateProgram(component);
         }
 
-        if (finding is { Class: FailureClass.Instance } or { Rule.Subject: RuleSubject.Memory })
+        if (finding.Class == FailureClass.Instance)
         {
             foreach (var premise in State.GetScaleOutBlockers(component).Select(blocker => blocker.Premise).OfType<Premise>())
             {

@@ -165,7 +165,7 @@ internal sealed class FixAdvisor
     {
         var changed = fix.Apply(_target);
         var effect = ComputeEffect(changed, [fix.Id]);
-        if (!effect.Removes.Contains(fix.NodeId) || _sideEffects.HasNewFinding(changed, fix))
+        if (!effect.Removes.Contains(fix.NodeId) || _sideEffects.HasNewFinding(changed))
         {
             return null;
         }

@@ -12,19 +12,13 @@ internal sealed class SideEffectCheck(DeploymentTarget original, CriticalStateFi
     private ILookup<(string RuleId, string NodeId), FindingLevel>? _originalSeverities;
 
     /// <summary>Returns true when the changed target has an error or warning that the original target does not have.</summary>
-    public bool HasNewFinding(DeploymentTarget changed, CandidateFix fix)
+    public bool HasNewFinding(DeploymentTarget changed)
     {
         _originalSeverities ??= Analyze(original).ToLookup(f => (f.RuleId, f.NodeId), f => f.Level);
         return Analyze(changed)
-            .Where(f => f.Level >= FindingLevel.Warning && !IsMovedStateFinding(f, fix))
+            .Where(f => f.Level >= FindingLevel.Warning)
             .Any(f => !_originalSeverities[(f.RuleId, f.NodeId)].Any(level => level >= f.Level));
     }
-
-    /// <summary>
-    /// Returns true for a finding about state that the fix moves out of the process. The code model still has that state.
-    /// </summary>
-    private static bool IsMovedStateFinding(Finding finding, CandidateFix fix) =>
-        finding.Properties.ContainsKey(InMemoryStateRule.HeldStateProperty) && fix.StatefulComponentIds.Contains(finding.NodeId);
 
     private List<Finding> Analyze(DeploymentTarget target) =>
         SystemFindings.FindInTarget(TargetAnalysis.AnalyzeTarget(target, Options, cancellation), state);

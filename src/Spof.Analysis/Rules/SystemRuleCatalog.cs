@@ -16,7 +16,6 @@ internal static class SystemRuleCatalog
         [
             new ResourceCheckRule(target, singleFailures.FindAll()),
             singleFailures,
-            new InMemoryStateRule(target, state),
             new AllAtOnceRolloutRule(target),
             new HarmfulScalingRule(target, singleFailures.FindAll()),
             new UnschedulableInstancesRule(target),

@@ -16,14 +16,13 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             { Mitigation: { } mitigation } => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
+            { Properties.IsHardCoded: true } => FindForAddress(finding),
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
                 when use is not null && IsMarginal(finding, use) => MarginalUse.Reason,
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedForContext(finding) =>
                 "another warning reports the same cause for this database",
-            { Rule.Subject: RuleSubject.Memory } when use!.Basis == PremiseBasis.Guessed && IsStateOutsideCallGraph(finding) =>
-                "no route, consumer or job is known to write or read it",
             { Rule.Subject: RuleSubject.State, Properties.IsDatabase: true }
                 when NonProductFolders.GetPurpose(finding.Evidence[0].At.Path) == FolderPurpose.Example =>
                 "a sample uses it to run without a server",
@@ -32,6 +31,39 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             _ => null,
         };
 
+    /// <summary>A hard-coded host matters if a server or worker calls it without a fallback.</summary>
+    private string? FindForAddress(CodeFinding finding)
+    {
+        var references = new ProjectReferenceGraph(system.Projects);
+        var programs = system
+            .Projects.Where(program => program.Kind is not (ProjectKind.Library or ProjectKind.Test))
+            .Where(program => references.GetProjectAndReferences(program).Any(project => project.Id == finding.ProjectId))
+            .ToList();
+        var ownKind = programs.Find(program => program.Id == finding.ProjectId)?.Kind;
+        if (
+            ownKind == ProjectKind.Client
+            || (programs.Count > 0 && programs.TrueForAll(program => program.Kind == ProjectKind.Client))
+        )
+        {
+            return "it is in a mobile, desktop or browser program";
+        }
+
+        var isDeployed = system
+            .AnalyzedTargets.Where(_ => system.HasProductionDeployment)
+            .SelectMany(target => target.Components)
+            .Any(component => programs.Exists(program => component.Projects.Contains(program.Id)));
+        var isOutsideServer = finding.Properties.IsOutsideServer || ownKind == ProjectKind.Console;
+        if (isOutsideServer && !isDeployed)
+        {
+            return "no server or deployed program contains this code";
+        }
+
+        var calls = uses.FindClients(finding).SelectMany(client => client.Calls).ToList();
+        return calls.Count > 0 && calls.TrueForAll(call => call.Need.Level == DependencyStrength.Soft)
+            ? "every call to the host has a fallback"
+            : null;
+    }
+
     /// <summary>One route that ends an action of a user, such as a purchase, can be the primary function.</summary>
     private static bool IsMarginal(CodeFinding finding, FindingUse use)
     {
@@ -39,14 +71,6 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
         var counts = use.Clients.Select(client => client.EntryCount).Where(count => count.Requiring > 0);
         return !failsWrite && MarginalUse.IsMarginal(finding.Properties.VendorCategory, [.. counts]);
     }
-
-    /// <summary>Returns true for state that its project no longer lists, because no call graph contains it.</summary>
-    private bool IsStateOutsideCallGraph(CodeFinding finding) =>
-        !finding.Properties.HoldsConnections
-        && !system
-            .Projects.SelectMany(project => project.State)
-            .SelectMany(state => state.Evidence)
-            .Any(item => item.At == finding.Evidence[0].At);
 
     /// <summary>
     /// Returns the console programs without background work, if only the code of a system with services is known.

@@ -48,7 +48,7 @@ internal static class FactMapper
                     NodeId.FormatCode(project.LogicalName, s.Owner.Name),
                     s.Memory.Name,
                     s.Memory.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat),
-                    s is { IsPendingWork: false, Evidence: { IsCertain: true, IsLive: false, IsOnlyForWorker: false } },
+                    s is { IsPendingWork: false, Evidence: { IsCertain: true, IsLive: false, Harm: not StateHarm.None } },
                     EvidenceMapper.ToEvidence(
                         s.Memory.Location,
                         s.Evidence.Write.GetNameLocation(),
@@ -60,7 +60,7 @@ internal static class FactMapper
                     IsAlternative = s.IsAlternative,
                     Writer = s.Writer,
                     Reader = s.Reader,
-                    IsShortLived = s.Evidence.IsShortLived || s.Evidence.HasNearDeadline,
+                    IsShortLived = s.Evidence.Harm < StateHarm.Barrier,
                 })
                 .OrderBy(s => s.Name, StringComparer.Ordinal)
                 .ThenBy(s => s.Evidence.Length > 0 ? s.Evidence[0].At : null),

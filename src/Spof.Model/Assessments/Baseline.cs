@@ -167,7 +167,7 @@ public sealed record BaselineFinding(
     /// </summary>
     public int? DependencyCount { get; init; }
 
-    /// <summary>The number of stores of critical state in the component's memory; null if the finding names none.</summary>
+    /// <summary>The number of stores in the component's memory, if a stored file has no finding for each of them; otherwise null.</summary>
     public int? StateCount { get; init; }
 
     /// <summary>For a code finding about a client, its project and destination, which a rename keeps; otherwise null.</summary>

@@ -56,14 +56,20 @@ public static class FindingProperties
         /// <summary>True if the client calls a third party.</summary>
         public bool CallsThirdParty => properties.ContainsKey(FindingKeys.CallsThirdParty);
 
-        /// <summary>True if a hard-coded address belongs to a third party.</summary>
-        public bool IsThirdPartyAddress => properties.ContainsKey(FindingKeys.IsThirdPartyAddress);
+        /// <summary>True for a host name that only a new build can change.</summary>
+        public bool IsHardCoded => properties.ContainsKey(FindingKeys.IsHardCoded);
+
+        /// <summary>True in a console program or a library that no server loads. A build does not analyze that code.</summary>
+        public bool IsOutsideServer => properties.ContainsKey(FindingKeys.IsOutsideServer);
 
         /// <summary>True for a finding at the call of a library's setup method, which can register several clients.</summary>
         public bool IsRegisteredByLibrary => properties.ContainsKey(FindingKeys.IsRegisteredByLibrary);
 
         /// <summary>True if the state consists of connections or callbacks, which no store can share.</summary>
         public bool HoldsConnections => properties.ContainsKey(FindingKeys.HoldsConnections);
+
+        /// <summary>True for state in a class that a setting selects instead of another.</summary>
+        public bool IsAlternative => properties.ContainsKey(FindingKeys.IsAlternative);
 
         /// <summary>True if no code creates or registers the class that contains the finding.</summary>
         public bool IsInUnusedClass => properties.ContainsKey(FindingKeys.IsInUnusedClass);

@@ -528,7 +528,7 @@ public sealed record ProcessLocalUse(string Description, SourcePosition At);
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>
 /// <param name="Name">The type and member, such as <c>CartStore._carts</c>.</param>
 /// <param name="Description">A description of the content, such as "Dictionary&lt;string, Cart&gt;".</param>
-/// <param name="IsCritical">False if no request is known to write the state, if only a worker reads it, or if it cannot be moved to a store.</param>
+/// <param name="IsCritical">False if no request is known to write the state, if its loss does no harm, or if it cannot be moved to a store.</param>
 /// <param name="Evidence">The declaration, one write and one read.</param>
 public sealed record StateHolder(string Id, string Name, string Description, bool IsCritical, ImmutableArray<Evidence> Evidence)
 {
@@ -548,7 +548,7 @@ public sealed record StateHolder(string Id, string Name, string Description, boo
     /// <summary>A route or handler that later reads the state; null if it is unknown.</summary>
     public string? Reader { get; init; }
 
-    /// <summary>True if the data expires within 30 minutes, or ends with a connection or a run.</summary>
+    /// <summary>True if a restart does no lasting harm, so that only a second instance can.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsShortLived { get; init; }
 }

@@ -51,9 +51,6 @@ internal static class ChangeText
                 $"{FindingText.Describe(change.Now)} The probe checked only {Phrases.FormatCount(count, "dependency", "dependencies")} before.",
             { Kind: FindingChangeKind.Worse, Before.DependencyCount: { } count } when change.Now.Level == change.Before.Level =>
                 $"{FindingText.Describe(change.Now)} The host had only {Phrases.FormatCount(count, "such container", "such containers")} before.",
-            { Kind: FindingChangeKind.Worse }
-                when change.Now.Level == change.Before!.Level && change.Now.Properties.TryGetValue("held", out var state) =>
-                $"{FindingText.Describe(change.Now)} Its state is now {state}.",
             { Kind: FindingChangeKind.Worse } when change.Now.Level == change.Before!.Level =>
                 $"{FindingText.Describe(change.Now)} It ran {change.Before.Instances} instances before.",
             { Kind: FindingChangeKind.Accepted, Now.Acceptance: { } acceptance } =>

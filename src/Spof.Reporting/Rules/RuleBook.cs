@@ -10,6 +10,9 @@ public static class RuleBook
 
     private static readonly Lazy<ImmutableSortedDictionary<string, RulePage>> Pages = new(Load);
 
+    /// <summary>The IDs that stored settings and acceptances can name.</summary>
+    public static IEnumerable<string> StoredIds => All.Select(page => page.Id).Append(RuleIds.StateBlocksScaleOut);
+
     /// <summary>The URL of the project's public repository.</summary>
     public static string RepositoryUrl => ProjectUrls.Repository;
 

@@ -37,6 +37,7 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
             output.WriteWithHangingIndent("Severity    ", $"{SarifText.FormatSeverity(finding.Level)}: {reason}", screen.Width);
         }
 
+        WriteLevelOfCode();
         WriteSection(
             ImpactText.GetVerb(finding),
             finding.Services.Select(service => ImpactText.DescribeRoutes(service, MaxRoutesShown))
@@ -82,6 +83,22 @@ public sealed class FindingReport(TextWriter output, Assessment assessment, Find
         var certainty = evidence.IsGuess ? "  (inferred)" : "";
         var owner = DisplayText.FormatOwnerSuffix(ownership.FindByPosition(evidence.At));
         return $"{DisplayText.Describe(evidence.Layer), -8} {evidence.At}  {evidence.Text}{certainty}{owner}";
+    }
+
+    /// <summary>Says so if a build gives the line another severity.</summary>
+    private void WriteLevelOfCode()
+    {
+        var code = assessment.System.CodeFindings.FirstOrDefault(code =>
+            code.RuleId == finding.RuleId && code.Evidence.FirstOrDefault()?.At == finding.Chain.FirstOrDefault()?.At
+        );
+        if (code is not null && code.Level != finding.Level)
+        {
+            output.WriteWithHangingIndent(
+                "Code alone  ",
+                $"{SarifText.FormatSeverity(code.Level)}: unlike a build, the scan also knows the routes, the deployment and spof.yml",
+                screen.Width
+            );
+        }
     }
 
     private void WriteOtherServices(ServiceMap services)

@@ -65,7 +65,7 @@ internal static class RisksReader
             throw new SettingsException(node.At, "an entry needs either 'finding', or 'rule' and 'node'");
         }
 
-        if (entry.Rule is { } rule && RuleBook.Find(rule) is null)
+        if (entry.Rule is { } rule && !RuleBook.StoredIds.Contains(rule, StringComparer.OrdinalIgnoreCase))
         {
             var suggestion = FormatSpellingSuggestion(rule, RuleBook.All.Select(p => p.Id));
             throw new SettingsException(node["rule"]!.At, $"'rule': there is no rule '{rule}'{suggestion}");

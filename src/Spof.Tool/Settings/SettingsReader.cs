@@ -289,7 +289,7 @@ internal static class SettingsReader
     private static RuleSetting ParseRuleSetting(YamlEntry entry)
     {
         var setting = new RuleSetting(entry.Key, FindingLevel.None);
-        if (!RuleBook.All.Any(p => setting.AppliesTo(p.Id)))
+        if (!RuleBook.StoredIds.Any(setting.AppliesTo))
         {
             throw new SettingsException(
                 entry.KeyPosition,

@@ -225,7 +225,7 @@ internal sealed partial class ClientCollector
         ];
         var configured = EndpointSinks
             .Extract(_context, trees, _cancellationToken)
-            .Where(s => s.Api.Library == library && !s.IsDevelopmentOnly)
+            .Where(s => s.Api?.Library == library && !s.IsDevelopmentOnly)
             .Select(s => s.Address)
             .GroupBy(a => (a.Source, a.Key, a.Text))
             .Select(g => g.First())

@@ -66,4 +66,7 @@ internal sealed record FactOptions
 
     /// <summary>The types that SPOF4001 always treats as critical state.</summary>
     public IReadOnlyCollection<string> CriticalStateTypes { get; init; } = [];
+
+    /// <summary>True if the mode of a build also warns about state that does harm only with several instances.</summary>
+    public bool AssumesSeveralInstances { get; init; }
 }

@@ -19,8 +19,11 @@ internal sealed record EndpointSink(
     /// <summary>True if the address is set only when none is configured yet.</summary>
     public bool IsUsedOnlyWhenUnconfigured { get; init; }
 
-    /// <summary>The library member that receives the address.</summary>
-    public required ClientApi Api { get; init; }
+    /// <summary>The library member that receives the address; null if only a call graph has traced it.</summary>
+    public ClientApi? Api { get; init; }
+
+    /// <summary>The expression that gives the address; null if only a call graph has traced it.</summary>
+    public IOperation? Value { get; init; }
 }
 
 /// <summary>Finds the operations that pass an address to an API that connects to it.</summary>
@@ -105,8 +108,28 @@ internal static class EndpointSinks
             ),
             ISimpleAssignmentOperation { Target: IPropertyReferenceOperation target } assignment
                 when FindPropertyModel(target.Property, models) is { } api => (api, assignment.Value),
+            IInvalidOperation { Syntax: InvocationExpressionSyntax call } => FindAddressInUnboundCall(operation, call, models),
             _ => null,
         };
+
+    /// <summary>Finds the address in a call that has no single overload, because the type of another argument is missing.</summary>
+    private static (ClientApi Api, IOperation Value)? FindAddressInUnboundCall(
+        IOperation call,
+        InvocationExpressionSyntax syntax,
+        LibraryModels models
+    )
+    {
+        var addresses =
+            from method in call.SemanticModel!.GetSymbolInfo(syntax).CandidateSymbols.OfType<IMethodSymbol>()
+            from api in models.GetMethodModels(method.Name)
+            where TakesHost(api) && api.Matches(method)
+            from pair in syntax.ArgumentList.Arguments.Zip(method.Parameters, (argument, parameter) => (argument, parameter))
+            where api.Address.Parameters.Contains(pair.argument.NameColon?.Name.Identifier.ValueText ?? pair.parameter.Name)
+            from value in call.ChildOperations
+            where value.Syntax == pair.argument.Expression
+            select ((ClientApi, IOperation)?)(api, value);
+        return addresses.FirstOrDefault();
+    }
 
     private static (ClientApi Api, IOperation Value)? FindAddressInCall(
         IMethodSymbol method,
@@ -176,6 +199,7 @@ internal static class EndpointSinks
             IsUsedOnlyWhenUnconfigured =
                 DefaultAddressGuards.RunsOnlyIfUnset(operation) || DefaultAddressGuards.MayBeOverwritten(operation),
             Api = api,
+            Value = value,
         };
         return GetSinkCache(context).GetOrAdd(operation, sink);
     }

@@ -53,7 +53,7 @@ internal sealed partial class AddressTracer
             return CreateLiteralAddress(constant, use);
         }
 
-        if (_context.Sources.IsAnalyzed(declaration.Syntax.SyntaxTree))
+        if (_context.Sources.IsAnalyzed(declaration.Syntax.SyntaxTree) || !_context.Sources.IsAnalyzed(use.Syntax.SyntaxTree))
         {
             return CreateLiteralAddress(constant, declaration);
         }
@@ -62,7 +62,7 @@ internal sealed partial class AddressTracer
         return CreateLiteralAddress(constant, use);
     }
 
-    /// <summary>Returns the initializer of a constant field or local that is declared in source, or null.</summary>
+    /// <summary>Returns the initializer of a constant that is declared in source, or of the one that starts a URL; otherwise null.</summary>
     private IOperation? FindConstantInitializer(IOperation constant) =>
         constant.UnwrapConversions() switch
         {
@@ -72,8 +72,17 @@ internal sealed partial class AddressTracer
             ILocalReferenceOperation { Local: { IsConst: true } local } => SourceOperations
                 .Get(_context)
                 .GetInitializer(local, _cancellationToken),
+            IBinaryOperation sum => FindInitializerOfHost(sum.LeftOperand),
+            IInterpolatedStringOperation { Parts: [IInterpolationOperation first, ..] } => FindInitializerOfHost(
+                first.Expression
+            ),
             _ => null,
         };
+
+    private IOperation? FindInitializerOfHost(IOperation start) =>
+        start.ConstantValue.Value is string text && text.Contains("://") && (ContainsCompleteHost(text) || EndsWithDomain(text))
+            ? FindConstantInitializer(start)
+            : null;
 
     private AddressFact TraceByOperationKind(IOperation operation) =>
         operation switch

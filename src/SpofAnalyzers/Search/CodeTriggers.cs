@@ -64,11 +64,7 @@ internal static class CodeTriggers
         CancellationToken cancellationToken
     )
     {
-        var paths = new FlowSearch<IOperation>(
-            [operation],
-            site => FindCallers(site, context, cancellationToken),
-            FlowLimits.MaxBodies
-        );
+        var paths = SearchCallers(operation, context, cancellationToken);
         foreach (var start in paths.GetLeaves())
         {
             yield return Find(start);
@@ -79,6 +75,37 @@ internal static class CodeTriggers
             yield return null;
         }
     }
+
+    /// <summary>Returns the search from an operation to the starts of its call paths.</summary>
+    public static FlowSearch<IOperation> SearchCallers(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => FlowSearch.CreateAcrossMethods([operation], site => FindCallers(site, context, cancellationToken));
+
+    /// <summary>Returns true if a call path starts in a route, or in a method to which a library may dispatch a message.</summary>
+    public static bool IsRequestOrMessage(IOperation start) =>
+        Find(start) is { } trigger
+            ? trigger == CodeTrigger.Request
+            : start.GetEnclosingMember() is IMethodSymbol method && MayBeDispatched(method);
+
+    /// <summary>Returns true if a call path starts in a handler, action or page method for GET requests.</summary>
+    public static bool IsGetRoute(IOperation start) =>
+        start.GetAncestors().Any(outer => outer is IInvocationOperation { TargetMethod.Name: "MapGet" })
+        || (
+            start.GetEnclosingMember() is IMethodSymbol method
+            && IsEndpoint(method)
+            && (
+                MethodNameVerbs.StartsWithWord(method.Name, ["OnGet"])
+                || method.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "HttpGetAttribute")
+            )
+        );
+
+    /// <summary>Returns true if a call path starts in middleware, which runs for requests of any kind.</summary>
+    public static bool IsMiddleware(IOperation start) =>
+        start.GetEnclosingMember()
+            is IMethodSymbol { Name: "Invoke" or "InvokeAsync", Parameters: [{ Type.Name: "HttpContext" }, ..] }
+        || EntryPointNames.Format(start) == EntryPointNames.Middleware;
 
     /// <summary>Returns the uses of the member that contains an operation; none if a framework runs that code.</summary>
     public static IEnumerable<IOperation> FindCallers(

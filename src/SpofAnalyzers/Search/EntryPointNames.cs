@@ -3,15 +3,27 @@ namespace SpofAnalyzers.Search;
 /// <summary>Names the routes and handlers that lead to an operation.</summary>
 internal static class EntryPointNames
 {
+    /// <summary>The name of middleware that is written as a lambda.</summary>
+    public const string Middleware = "middleware";
+
     private const string MapPrefix = "Map";
 
     /// <summary>Returns at least one name, such as <c>POST /carts</c> or <c>CartController.Add</c>. Requests come first.</summary>
-    public static IEnumerable<string> Find(IOperation operation, FactContext context, CancellationToken cancellationToken) =>
-        FlowSearch
-            .CreateAcrossMethods([operation], site => CodeTriggers.FindCallers(site, context, cancellationToken))
+    /// <param name="operation">The code.</param>
+    /// <param name="context">The compilation.</param>
+    /// <param name="cancellationToken">Stops the search.</param>
+    /// <param name="isWrite">True to name GET routes after the other requests.</param>
+    public static IEnumerable<string> Find(
+        IOperation operation,
+        FactContext context,
+        CancellationToken cancellationToken,
+        bool isWrite = false
+    ) =>
+        CodeTriggers
+            .SearchCallers(operation, context, cancellationToken)
             .GetLeaves()
             .DefaultIfEmpty(operation)
-            .Select(site => (Rank: GetRank(site), Name: Format(site)))
+            .Select(site => (Rank: (GetRank(site), isWrite && CodeTriggers.IsGetRoute(site)), Name: Format(site)))
             .OrderBy(entry => entry.Rank)
             .ThenBy(entry => entry.Name, StringComparer.Ordinal)
             .Select(entry => entry.Name);
@@ -33,7 +45,7 @@ internal static class EntryPointNames
 
             if (call.TargetMethod.Name == "Use" && call.TargetMethod.ContainingType.IsInNamespace("Microsoft.AspNetCore"))
             {
-                return "middleware";
+                return Middleware;
             }
         }
 

@@ -188,9 +188,16 @@ internal static class ValueFlow
             IInvocationOperation
             {
                 TargetMethod: { Name: "Combine" or "Join" or "GetFullPath", ContainingType.Name: "Path" }
+                    or { Name: "CreateDirectory", ContainingType.Name: "Directory" }
             } join => join.Arguments.SelectMany(a =>
                 CollectionLiterals.GetElements(a.Value.UnwrapConversionsAndAwaits()) ?? [a.Value]
             ),
+            IPropertyReferenceOperation
+            {
+                Property: { Name: "FullName", ContainingType.Name: "FileSystemInfo" },
+                Instance: { } item
+            } => [item],
+            IObjectCreationOperation { Type.Name: "DirectoryInfo" or "FileInfo", Arguments: [var name] } => [name.Value],
             ICoalesceOperation choice => [choice.Value],
             IBinaryOperation { OperatorKind: BinaryOperatorKind.Add } sum => [sum.LeftOperand, sum.RightOperand],
             IInterpolatedStringOperation text => text.Parts.Select(p => p.ChildOperations.First()),

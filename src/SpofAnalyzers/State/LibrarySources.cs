@@ -60,6 +60,10 @@ internal static class LibrarySources
             _ => ValueSources.None,
         };
 
+    /// <summary>Returns whether a remote method without source creates what it returns.</summary>
+    public static ValueSources ClassifyResponse(string? methodName) =>
+        MethodNameVerbs.StartsWithWord(methodName ?? "", ["Create", "Post"]) ? ValueSources.Created : ValueSources.None;
+
     /// <summary>Returns the source of a call's result. Application code that is not available is assumed to load it.</summary>
     public static ValueSources ClassifyCall(IInvocationOperation call, FactContext context)
     {

@@ -18,6 +18,9 @@ internal sealed record LongLivedMemory(string Name, ITypeSymbol Type, Location L
     /// <summary>True for entries of a memory cache.</summary>
     public bool CanExpire { get; init; }
 
+    /// <summary>True if the entries must be disposed, as clients and connections must.</summary>
+    public bool HoldsResources => ElementType.AllInterfaces.Any(type => type.Name is "IDisposable" or "IAsyncDisposable");
+
     public IEnumerable<MemoryAccess> Reads => Accesses.Where(access => access.IsRead);
 
     public IEnumerable<MemoryAccess> Writes => Accesses.Where(access => access.IsWrite);

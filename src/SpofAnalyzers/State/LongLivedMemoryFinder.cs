@@ -27,7 +27,7 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         where IsMutable(field) && member is { IsImplicitlyDeclared: false } and not IEventSymbol
         // The uses of a private member are in its own files, but a lifetime requires the registrations of the whole program.
         where member.DeclaredAccessibility != Accessibility.Private || MayBeChanged(member, field.Type)
-        let isLongLived = IsLongLived(field)
+        let isLongLived = IsLongLived(field) || IsInLastingItem(field)
         where isLongLived || SharedOptions.MayBeInjected(owner, context, cancellationToken)
         where MayBeChanged(member, field.Type)
         where isLongLived || SharedOptions.IsChanged(member, context, cancellationToken)
@@ -51,6 +51,29 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         field.IsStatic
             ? !field.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "ThreadStaticAttribute")
             : ObjectLifetimes.Get(context).IsLongLived(owner, cancellationToken);
+
+    /// <summary>Returns true for a collection in an object that a long-lived collection keeps forever.</summary>
+    private bool IsInLastingItem(IFieldSymbol field)
+    {
+        if (
+            field.IsStatic
+            || StateContainer.FromType(field.Type) is null
+            || ObjectLifetimes.Get(context).FindHoldingCollection(owner, cancellationToken) is not { } items
+        )
+        {
+            return false;
+        }
+
+        var member = items.AssociatedSymbol ?? items;
+        var holder = CreateMemory(
+            member.Name,
+            items.Type,
+            member.Locations[0],
+            _uses.Find(member, cancellationToken),
+            initializer: null
+        );
+        return !holder.Accesses.Any(access => access.IsRemoval);
+    }
 
     private static bool IsMutable(IFieldSymbol field) =>
         !field.IsConst

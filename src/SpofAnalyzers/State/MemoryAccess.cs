@@ -12,6 +12,11 @@ internal sealed record MemoryAccess(IOperation Site, ContainerOperation Kind, IO
 
     public bool IsWrite => Kind is not (ContainerOperation.None or ContainerOperation.Remove or ContainerOperation.Clear);
 
+    /// <summary>True if the access removes entries, or sets a variable to null.</summary>
+    public bool IsRemoval =>
+        Kind is ContainerOperation.Remove or ContainerOperation.Clear
+        || (Kind == ContainerOperation.Replace && Values is [{ ConstantValue: { HasValue: true, Value: null } }]);
+
     /// <summary>True if the result depends on the content. That includes <c>TryAdd</c> on a map or set.</summary>
     public bool IsRead =>
         Kind switch

@@ -114,7 +114,27 @@ internal sealed class MemoryCacheEntries
             }
         }
 
-        return calls;
+        return calls.Concat(accesses.SelectMany(access => FindWrappedRemovals(access, context, cancellationToken)));
+    }
+
+    private static IEnumerable<MemoryAccess> FindWrappedRemovals(
+        MemoryAccess access,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        if (access.Kind != ContainerOperation.Remove || access.Key!.UnwrapConversions() is not IParameterReferenceOperation key)
+        {
+            return [];
+        }
+
+        return from call in MemberUses
+                .Get(context)
+                .Find(key.Parameter.ContainingSymbol, cancellationToken)
+                .OfType<IInvocationOperation>()
+            let keyValue = Callers.GetArgument(call, key.Parameter)
+            where keyValue is not null
+            select new MemoryAccess(call, ContainerOperation.Remove, keyValue, []);
     }
 
     private LongLivedMemory? FindByFirstWrite(CacheCall first)

@@ -4,13 +4,16 @@ namespace SpofAnalyzers.State;
 internal sealed class MemoryUsage
 {
     private const string GuardEffect = "starts a second run";
+    private const string RunReason = "it only marks a run of this process";
 
     private readonly LongLivedMemory _memory;
     private readonly FactContext _context;
     private readonly CancellationToken _cancellationToken;
     private readonly ValueOriginTracer _origins;
     private readonly WriteAnalysis _writes;
+    private readonly MissAnalysis _misses;
     private readonly ReadAnalysis _reads;
+    private readonly TransientMemory _transient;
     private readonly Lazy<List<(MemoryAccess Write, WriteEffect Effect)>> _writeEffects;
 
     public MemoryUsage(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
@@ -20,15 +23,16 @@ internal sealed class MemoryUsage
         _cancellationToken = cancellationToken;
         var readSites = new HashSet<IOperation>(memory.Reads.Select(read => read.Site));
         _origins = new(readSites.Contains, context, cancellationToken);
-        var misses = new MissAnalysis(memory, _origins, context, cancellationToken);
-        _writes = new(memory, _origins, misses, context, cancellationToken);
-        _reads = new(memory, misses, context, cancellationToken);
-        _writeEffects = new(GetEffectsUpToReload);
+        _misses = new(memory, _origins, context, cancellationToken);
         Lifetime = new(memory, context, cancellationToken);
+        _writes = new(memory, _origins, _misses, Lifetime, context, cancellationToken);
+        _reads = new(memory, _misses, context, cancellationToken);
+        _writeEffects = new(GetEffectsUpToReload);
+        _transient = new(memory, context, cancellationToken);
     }
 
     /// <summary>Tests how long the data in the memory lasts.</summary>
-    public TransientMemory Lifetime { get; }
+    public EntryLifetime Lifetime { get; }
 
     /// <summary>True if a write loads the data from a store.</summary>
     public bool IsReloaded => _writeEffects.Value.Exists(item => item.Effect == WriteEffect.Reloads);
@@ -36,23 +40,76 @@ internal sealed class MemoryUsage
     /// <summary>True if a write computes a missing entry again. Valid only if the data is not reloaded.</summary>
     public bool IsRecomputed => _writeEffects.Value.Exists(item => item.Effect == WriteEffect.Recomputes);
 
-    /// <summary>Returns true if the code implements its own expiry: entries have a deadline, and every reader compares it.</summary>
-    public bool ChecksNearDeadline() =>
-        Lifetime.StoresNearDeadlines()
-        && _memory
-            .Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision | ReadEffects.Output))
-            .All(read => _reads.Reaches(read, IsTimeComparison));
+    /// <inheritdoc cref="TransientMemory.IsWorkerCursor"/>
+    public bool IsWorkerCursor() => _transient.IsWorkerCursor();
 
-    private static bool IsTimeComparison(IOperation value) =>
-        value
-            is IBinaryOperation
-            {
-                Type.SpecialType: SpecialType.System_Boolean,
-                LeftOperand.Type.Name: "DateTime" or "DateTimeOffset"
-            };
+    /// <inheritdoc cref="WriteAnalysis.HasRandomPart"/>
+    public bool HasRandomPart(MemoryAccess write) => _writes.HasRandomPart(write);
+
+    /// <summary>Returns the reads whose result is passed on or selects what the program does.</summary>
+    public List<MemoryAccess> FindDependentReads() =>
+        [.. _memory.Reads.Where(read => _reads.HasEffect(read, ReadEffects.Decision | ReadEffects.Output))];
+
+    /// <summary>Returns true if the code implements its own expiry, because every read compares a time in the entry.</summary>
+    public bool ChecksDeadline(List<MemoryAccess> reads) =>
+        reads.FindAll(read => read.Kind != ContainerOperation.Remove || reads.Count == 1) is [_, ..] lookups
+        && lookups.TrueForAll(read => _reads.Reaches(read, EntryLifetime.IsTimeComparison));
+
+    /// <summary>Returns the cases in which a lookup turns a request away.</summary>
+    public Refusals FindRefusals()
+    {
+        var search = new RefusalSearch(_origins, _context, _cancellationToken);
+        return _memory.Reads.Aggregate(Refusals.None, (all, read) => all | search.Find(read));
+    }
+
+    /// <summary>Returns true if a read takes items out of a queue in the memory, so that each is used once.</summary>
+    public bool Dequeues(MemoryAccess read) =>
+        _reads.Reaches(read, value => value is IInvocationOperation call && ContainerOperations.IsDequeue(call));
+
+    /// <summary>Returns true if a read looks up an entry or searches for one, and does not only list them all.</summary>
+    public bool SelectsEntry(MemoryAccess read) =>
+        _memory.Shape is StateShape.Map or StateShape.Scalar || read.Key is not null || _reads.Reaches(read, IsSearch);
+
+    private static bool IsSearch(IOperation value) =>
+        value switch
+        {
+            IInvocationOperation { TargetMethod: { DeclaringSyntaxReferences.IsEmpty: true } method } => method.Name
+                is "Contains"
+                    or "Remove"
+                || method.Parameters.Any(parameter => parameter.Name is "predicate" or "match"),
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals } test => !test
+                .RightOperand.UnwrapConversions()
+                .ConstantValue.HasValue,
+            _ => false,
+        };
+
+    /// <summary>Returns true if a route answers with what a read found, and not only with whether it found something.</summary>
+    public bool ReturnsEntry(MemoryAccess read) =>
+        _reads.Reaches(read, value => value.Type?.SpecialType != SpecialType.System_Boolean && IsResponseOrRecord(value));
+
+    /// <summary>Finds a request that saves a change and evicts a long-lived copy, which other requests load on a miss.</summary>
+    public StateEvidence? FindEviction()
+    {
+        var evictions = _memory.Accesses.Where(access => access.IsRemoval).ToList();
+        if (evictions.Count == 0 || _memory.HoldsResources || _memory.Shape is StateShape.Queue or StateShape.List)
+        {
+            return null;
+        }
+
+        var load = _writeEffects.Value.Find(item => item.Effect == WriteEffect.Reloads).Write;
+        return
+            load is not null
+            && (load.Kind == ContainerOperation.GetOrAdd || _memory.CanExpire || _misses.FollowsRead(load.Site))
+            && RunsForRequest(load.Site)
+            && Lifetime.GetSeconds(ChecksDeadline([.. _memory.Reads])) is not <= EntryLifetime.MaxShortSeconds
+            && evictions.Find(_writes.FollowsSave) is { } eviction
+            && !evictions.Exists(_writes.MayBeBroadcast)
+            ? new(eviction.Site, load.Site, IsCertain: true) { Harm = StateHarm.EvictedCopy }
+            : null;
+    }
 
     /// <summary>Returns true for connections, callbacks or tasks, unless a route also returns data that is kept with them.</summary>
-    public bool HoldsOnlyLiveObjects() => Lifetime.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry);
+    public bool HoldsOnlyLiveObjects() => _transient.HoldsLiveObjects() && !_memory.Reads.Any(ReturnsDataOfEntry);
 
     /// <summary>Returns true if a route reads a value that an entry has besides its live object, such as the status of a job.</summary>
     private bool ReturnsDataOfEntry(MemoryAccess read) =>
@@ -70,16 +127,18 @@ internal sealed class MemoryUsage
     public StateEvidence? FindDirectSend(StateEvidence evidence)
     {
         var send = _memory.Reads.FirstOrDefault(read =>
-            _reads.Reaches(read, IsSend) && !Lifetime.IsScratchRead(read) && RunsForRequest(read.Site)
+            _reads.Reaches(read, IsSend) && !_transient.IsScratchRead(read) && RunsForRequest(read.Site)
         );
-        return send is null ? null : evidence with { Read = send.Site, IsLive = true };
+        return send is null ? null : evidence with { Read = send.Site, IsLive = true, Harm = StateHarm.HandOver };
     }
 
-    /// <summary>Returns true for a call that uses a connection, and does not only store, read or release it.</summary>
+    /// <summary>Returns true if a call uses a connection, and does not only store, read or release it, or wait for a task.</summary>
     private static bool IsSend(IOperation value) =>
-        value switch
+        value.Type is { Name: not ("Task" or "ValueTask") }
+        && ((value.Parent as IArgumentOperation)?.Parent ?? value.Parent) switch
         {
             IInvocationOperation { TargetMethod.Name: "Dispose" or "DisposeAsync" or "Complete" or "TryComplete" } => false,
+            IInvocationOperation { TargetMethod.ContainingType.Name: "Task" } => false,
             IInvocationOperation { TargetMethod: { ContainingType.Name: "ChannelWriter" } or { Name: "ForEach" } } => true,
             IInvocationOperation call => !ContainerOperations.IsContainerOrChannelEnd(
                 call.GetReceiver()?.UnwrapConversions().Type
@@ -132,7 +191,7 @@ internal sealed class MemoryUsage
             var reads = _memory.Reads.OrderBy(read => (IsSweep(read), AreInSameMember(read, write)));
             if ((isCertain || !IsGeneralPurpose()) && reads.FirstOrDefault(read => DependsOn(read, write)) is { } read)
             {
-                return new(write.Site, read.Site, isCertain) { IsOnlyForWorker = IsSweep(read) };
+                return new(write.Site, read.Site, isCertain) { IsOnlyForWorker = IsSweep(read), IsCount = IsCount(write) };
             }
         }
 
@@ -173,14 +232,15 @@ internal sealed class MemoryUsage
         }
 
         // A count that is only displayed is a metric.
-        var value = _origins.Trace(write.Values);
-        var isCount =
-            (write.Kind == ContainerOperation.Update || value.Has(ValueSources.Previous))
-            && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs)
-            && IsNumber(_memory.ElementType);
-        return _reads.HasEffect(read, isCount ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output)
-            && (value.Has(ValueSources.Previous) || !Lifetime.IsScratchRead(read));
+        return _reads.HasEffect(read, IsCount(write) ? ReadEffects.Decision : ReadEffects.Decision | ReadEffects.Output)
+            && (_origins.Trace(write.Values).Has(ValueSources.Previous) || !_transient.IsScratchRead(read));
     }
+
+    private bool IsCount(MemoryAccess write) =>
+        IsNumber(_memory.ElementType)
+        && _origins.Trace(write.Values) is var value
+        && (write.Kind == ContainerOperation.Update || value.Has(ValueSources.Previous))
+        && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs);
 
     /// <summary>Finds a number that requests increment and hand out. Two instances issue the same numbers.</summary>
     public StateEvidence? FindSequence()
@@ -201,12 +261,20 @@ internal sealed class MemoryUsage
                 && !_reads.Reaches(write, use => use is IBinaryOperation { OperatorKind: BinaryOperatorKind.Remainder })
                 && _reads.Reaches(write, IsResponseOrRecord)
             );
-        return increment is null ? null : new(increment.Site, increment.Site, IsCertain: true) { MissEffect = "repeats numbers" };
+        return increment is null
+            ? null
+            : new(increment.Site, increment.Site, IsCertain: true)
+            {
+                MissEffect = "repeats numbers",
+                Harm = _reads.Reaches(increment, IsSaved) ? StateHarm.Record : StateHarm.None,
+            };
     }
 
     private static bool IsResponseOrRecord(IOperation value) =>
-        (value.Parent is IReturnOperation && CodeTriggers.Find(value) == CodeTrigger.Request)
-        || (value is IInvocationOperation call && LibrarySources.IsDatabaseType(call.TargetMethod.ContainingType));
+        (value.Parent is IReturnOperation && CodeTriggers.Find(value) == CodeTrigger.Request) || IsSaved(value);
+
+    private static bool IsSaved(IOperation value) =>
+        value is IInvocationOperation call && LibrarySources.IsDatabaseType(call.TargetMethod.ContainingType);
 
     /// <summary>Finds a semaphore that turns a request away instead of letting it wait.</summary>
     public StateEvidence? FindSemaphoreGuard()
@@ -226,7 +294,7 @@ internal sealed class MemoryUsage
                 value.UnwrapConversions() is IObjectCreationOperation { Arguments: [{ Value.ConstantValue.Value: 1 }, ..] }
             );
         return attempt is not null && isExclusive && !RefreshesMember(attempt) && RunsForRequest(attempt.Site)
-            ? new(attempt.Site, attempt.Site, IsCertain: true) { MissEffect = GuardEffect, IsShortLived = true }
+            ? new(attempt.Site, attempt.Site, IsCertain: true) { MissEffect = GuardEffect, HarmlessReason = RunReason }
             : null;
     }
 
@@ -268,7 +336,7 @@ internal sealed class MemoryUsage
             && RunsForRequest(clear.Site);
         var effect = isGuard ? GuardEffect : null;
         return (isGuard || isSwitch) && !RefreshesMember(set) && RunsForRequest(set.Site)
-            ? new(set.Site, tests[0].Site, IsCertain: true) { MissEffect = effect, IsShortLived = marksRun }
+            ? new(set.Site, tests[0].Site, IsCertain: true) { MissEffect = effect, HarmlessReason = marksRun ? RunReason : null }
             : null;
     }
 

@@ -17,6 +17,18 @@ internal sealed class MissAnalysis(
     /// <summary>Returns true if the function reads the memory before a write, directly or through a wrapper.</summary>
     public bool FollowsRead(IOperation write) => FindReadsBeside(write).Any(read => IsBefore(read, write));
 
+    /// <summary>Returns true if a miss starts a call whose callback stores the result.</summary>
+    public bool IsFilledByCallback(IOperation write) =>
+        write.GetEnclosingFunction() is IAnonymousFunctionOperation callback
+        && CodeTriggers.FindForCallback(callback) is null
+        && callback.GetReceivingCall() is { } call
+        && !ContainerOperations.IsContainerOrChannelEnd(call.GetReceiver()?.UnwrapConversions().Type)
+        && write
+            .Descendants()
+            .OfType<IParameterReferenceOperation>()
+            .Any(result => SymbolEqualityComparer.Default.Equals(result.Parameter.ContainingSymbol, callback.Symbol))
+        && FollowsRead(call);
+
     /// <summary>Returns true if a miss repeats a check in a store, and then ends with the same result as a hit.</summary>
     public bool RecordsCheck(IOperation write)
     {
@@ -124,11 +136,15 @@ internal sealed class MissAnalysis(
     }
 
     /// <summary>Returns true if the code loads a value, or creates one for an empty pool, instead of this result of a read.</summary>
-    public bool HasFallback(IOperation result) =>
+    public bool HasFallback(MemoryAccess read, IOperation result) =>
         IsData(result)
         && GetAlternatives(result)
-            .Where(alternative => !FollowsExitOnMiss(alternative))
+            .Where(alternative => !FollowsExitOnMiss(alternative) && !IsNewObject(alternative, read))
             .Any(alternative => memory.Shape == StateShape.Queue ? CreatesItem(alternative) : IsLoaded(alternative));
+
+    private bool IsNewObject(IOperation value, MemoryAccess read) =>
+        value.GetRootOperation() == read.Site.GetRootOperation()
+        && origins.Trace(value).IsCreatedWithout(origins.Trace(read.Key));
 
     private bool IsLoaded(IOperation value) =>
         origins.Trace(value) is var origin && origin.Has(ValueSources.Loaded) && !origin.Has(ValueSources.Previous);

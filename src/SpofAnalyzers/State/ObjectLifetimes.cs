@@ -37,6 +37,21 @@ internal sealed class ObjectLifetimes
             || HasOnlyLongLivedInstances(type, cancellationToken)
         );
 
+    /// <summary>Returns the collection of a singleton or static member whose class creates the items of a type; otherwise null.</summary>
+    public IFieldSymbol? FindHoldingCollection(INamedTypeSymbol type, CancellationToken cancellationToken)
+    {
+        var collections =
+            from creation in FindCreations(type, cancellationToken)
+            let declaration = creation.FirstAncestorOrSelf<TypeDeclarationSyntax>()
+            where declaration is not null
+            let holder = _context.GetSemanticModel(declaration.SyntaxTree).GetDeclaredSymbol(declaration, cancellationToken)
+            from field in holder?.GetMembers().OfType<IFieldSymbol>() ?? []
+            where CrossCompilationSymbolComparer.Instance.Equals(StateContainer.FromType(field.Type)?.ElementType, type)
+            where holder!.Name != type.Name && (field.IsStatic || IsSingleton(holder, cancellationToken))
+            select field;
+        return collections.FirstOrDefault();
+    }
+
     /// <summary>Returns true if only development code creates or registers a class, and no framework can find it.</summary>
     public bool IsUsedOnlyInDevelopment(INamedTypeSymbol type, CancellationToken cancellationToken) =>
         IsUsedOnlyByName(type)

@@ -89,7 +89,7 @@ internal sealed class ReadAnalysis(
                     .Concat(_flow.GetReceivingCalls(value))
                     .Concat(GetResult(value))
             )
-            .Any(misses.HasFallback) == true;
+            .Any(result => misses.HasFallback(read, result)) == true;
 
     /// <summary>Returns the member of the value, or the response that wraps it.</summary>
     private static IEnumerable<IOperation> GetResult(IOperation value) =>
@@ -138,6 +138,10 @@ internal sealed class ReadAnalysis(
                 ? ReadEffects.Decision
                 : ReadEffects.None,
             ISwitchOperation or ISwitchExpressionOperation => ReadEffects.Decision,
+            IInvocationOperation call
+                when call.Instance == value
+                    && ContainerOperations.Classify(call) == ContainerOperation.Insert
+                    && !ContainerOperations.IsQueue(value.Type) => ReadEffects.None,
             IInvocationOperation call when IsWork(call) => ReadEffects.Output,
             IInvalidOperation => ReadEffects.Output,
             IAssignmentOperation { Target: IMemberReferenceOperation } assignment

@@ -16,6 +16,25 @@ internal enum StateShape
     Scalar,
 }
 
+/// <summary>Specifies the harm that follows from keeping data only in one process, the most severe last.</summary>
+internal enum StateHarm
+{
+    /// <summary>At most one request fails, which the user can repeat.</summary>
+    None,
+
+    /// <summary>A request evicts a long-lived copy in its own instance, and the others keep the old value.</summary>
+    EvictedCopy,
+
+    /// <summary>One route gives out a key, and another fails if it runs on another instance.</summary>
+    HandOver,
+
+    /// <summary>A restart lifts a refusal, or resets a count that leads to an action.</summary>
+    Barrier,
+
+    /// <summary>A restart loses data that a user stored.</summary>
+    Record,
+}
+
 /// <summary>Shows why memory is critical state.</summary>
 /// <param name="Write">An operation that stores data which nothing rebuilds.</param>
 /// <param name="Read">An operation that depends on that data.</param>
@@ -28,11 +47,13 @@ internal sealed record StateEvidence(IOperation Write, IOperation Read, bool IsC
     /// <summary>True for connections, callbacks and tasks, which cannot be moved to a store.</summary>
     public bool IsLive { get; init; }
 
-    /// <summary>True if the data expires within minutes, or ends with a connection or a run.</summary>
-    public bool IsShortLived { get; init; }
+    public StateHarm Harm { get; init; }
 
-    /// <summary>True if the code itself expires each entry within minutes. That limits the loss only with one instance.</summary>
-    public bool HasNearDeadline { get; init; }
+    /// <summary>The reason why the data does no harm, as a clause; null if it does.</summary>
+    public string? HarmlessReason { get; init; }
+
+    /// <summary>True if the data is a count that decides something.</summary>
+    public bool IsCount { get; init; }
 
     /// <summary>True if only a worker of the same process goes through the data, so that no other replica needs it.</summary>
     public bool IsOnlyForWorker { get; init; }

@@ -1,10 +1,8 @@
 namespace SpofAnalyzers.State;
 
-/// <summary>Recognizes long-lived memory whose content belongs to one request, worker or connection, or soon expires.</summary>
+/// <summary>Recognizes long-lived memory whose content belongs to one request, worker or connection.</summary>
 internal sealed class TransientMemory(LongLivedMemory memory, FactContext context, CancellationToken cancellationToken)
 {
-    private const int MaxShortLifetimeSeconds = 30 * 60;
-
     /// <summary>The library types whose instances are valid only in the process that created them.</summary>
     private static readonly HashSet<string> LiveTypeNames =
     [
@@ -58,23 +56,6 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
         bool FollowsReset(IOperation site) => resets.Exists(reset => AlwaysPrecedes(reset, site));
     }
 
-    /// <summary>Returns true if every write gives its cache entry a constant lifetime of some minutes at most.</summary>
-    public bool ExpiresWithinMinutes() => memory.CanExpire && memory.Writes.All(HasShortLifetime);
-
-    /// <summary>Returns true if every entry is stored with a time that is some minutes ahead at most.</summary>
-    public bool StoresNearDeadlines() =>
-        memory.Writes.Where(write => write.Kind != ContainerOperation.Initialize).Select(HasNearDeadline).Distinct().ToList()
-            is [true];
-
-    /// <summary>Returns true if entries are removed when a SignalR connection or a Blazor circuit ends.</summary>
-    public bool EndsWithConnection() =>
-        memory
-            .Accesses.Where(access => access.Kind == ContainerOperation.Remove)
-            .SelectMany(removal => FlowSearch.CreateAcrossMethods([removal.Site], FindCallers).GetLeaves())
-            .Any(site =>
-                site.GetEnclosingMember() is { IsOverride: true, Name: "OnDisconnectedAsync" or "OnCircuitClosedAsync" }
-            );
-
     private static bool IsPosition(ITypeSymbol type) => type.SpecialType == SpecialType.System_Int64 || type.Name == "Offset";
 
     private static bool IsLive(ITypeSymbol type) =>
@@ -113,51 +94,4 @@ internal sealed class TransientMemory(LongLivedMemory memory, FactContext contex
         && first.Syntax.Span.End <= second.Syntax.SpanStart;
 
     private IEnumerable<IOperation> FindCallers(IOperation site) => CodeTriggers.FindCallers(site, context, cancellationToken);
-
-    private bool HasNearDeadline(MemoryAccess write) =>
-        write
-            .Values.SelectMany(value => ValueFlow.SearchSubexpressions(value, context, cancellationToken).GetNodes())
-            .Max(GetSecondsFromNow)
-            is > 0
-                and <= MaxShortLifetimeSeconds;
-
-    /// <summary>Returns the offset of a time such as <c>DateTime.UtcNow.AddMinutes(5)</c>: infinite if it is unknown, and null for other values.</summary>
-    private static double? GetSecondsFromNow(IOperation value)
-    {
-        if (
-            value
-            is not IInvocationOperation
-            {
-                Instance: IPropertyReferenceOperation { Property.Name: "Now" or "UtcNow" },
-                Arguments: [var offset]
-            } call
-        )
-        {
-            return null;
-        }
-
-        return (call.TargetMethod.Name, offset.Value.ConstantValue.Value) switch
-        {
-            ("AddSeconds", double seconds) => seconds,
-            ("AddMinutes", double minutes) => minutes * 60,
-            _ => offset.Value.GetConstantSeconds() ?? double.PositiveInfinity,
-        };
-    }
-
-    private bool HasShortLifetime(MemoryAccess write)
-    {
-        var options = (write.Site as IInvocationOperation)
-            ?.Arguments.Select(argument => argument.Value)
-            .Except([write.Key!, .. write.Values])
-            ?? [];
-        var parts = options
-            .SelectMany(option => ValueFlow.SearchSubexpressions(option, context, cancellationToken).GetNodes())
-            .ToList();
-        var isRenewed = parts.Exists(part =>
-            part
-                is IPropertyReferenceOperation { Property.Name: "SlidingExpiration" }
-                    or IInvocationOperation { TargetMethod.Name: "SetSlidingExpiration" }
-        );
-        return !isRenewed && parts.Max(part => part.GetConstantSeconds()) <= MaxShortLifetimeSeconds;
-    }
 }

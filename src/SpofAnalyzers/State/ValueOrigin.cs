@@ -26,6 +26,9 @@ internal enum ValueSources
 
     /// <summary>An argument of an event or callback of the application, which may or may not come from outside.</summary>
     Event = 64,
+
+    /// <summary>The response to a call that creates something on a server. It is also <see cref="Loaded"/>.</summary>
+    Created = 128,
 }
 
 /// <summary>Describes what a value is made from.</summary>
@@ -52,6 +55,10 @@ internal sealed record ValueOrigin(ValueSources Sources, ImmutableHashSet<ISymbo
 
     /// <summary>Returns true if the value has at least one of the sources.</summary>
     public bool Has(ValueSources sources) => (Sources & sources) != 0;
+
+    /// <summary>Returns true if a server created the value without being given a key, so that the key cannot find it again.</summary>
+    public bool IsCreatedWithout(ValueOrigin key) =>
+        Has(ValueSources.Created) && !key.AllInputs.IsEmpty && !AllInputs.Overlaps(key.AllInputs);
 
     public ValueOrigin With(ValueSources sources) => this with { Sources = Sources | sources };
 

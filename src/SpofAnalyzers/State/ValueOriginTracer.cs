@@ -81,7 +81,9 @@ internal sealed class ValueOriginTracer(
                     value.ChildOperations
                 )
                 .With(ValueSources.Computed),
-            IInvalidOperation { Syntax: InvocationExpressionSyntax } => Trace(value.ChildOperations).ToLoadedData(),
+            IInvalidOperation { Syntax: InvocationExpressionSyntax call } => Trace(value.ChildOperations)
+                .ToLoadedData()
+                .With(LibrarySources.ClassifyResponse(SyntaxNameIndex.GetSimpleName(call))),
             _ => Trace(value.ChildOperations),
         };
 
@@ -200,7 +202,14 @@ internal sealed class ValueOriginTracer(
         return LibrarySources.ClassifyCall(call, context) switch
         {
             ValueSources.Message => ValueOrigin.FromInput(call.TargetMethod).With(ValueSources.Message),
-            ValueSources.Loaded => arguments.Union(receiver with { Inputs = ValueOrigin.None.Inputs }).ToLoadedData(),
+            ValueSources.Loaded => arguments
+                .Union(receiver with { Inputs = ValueOrigin.None.Inputs })
+                .ToLoadedData()
+                .With(
+                    call.GetReceiver()?.UnwrapConversions().Type?.Name is "HttpContent" or "HttpResponseMessage"
+                        ? receiver.Sources & ValueSources.Created
+                        : LibrarySources.ClassifyResponse(call.TargetMethod.Name)
+                ),
             ValueSources.Computed when receiver.Has(ValueSources.Loaded) => receiver.Union(arguments.ToLoadedData()),
             ValueSources.Computed => receiver.Union(arguments).With(ValueSources.Computed),
             var source => ValueOrigin.None.With(source),
@@ -261,11 +270,18 @@ internal sealed class ValueOriginTracer(
         };
 
     /// <summary>Returns the values that earlier statements put into the object in a local.</summary>
-    private static IEnumerable<IOperation> FindAddedValues(ILocalReferenceOperation read) =>
+    private IEnumerable<IOperation> FindAddedValues(ILocalReferenceOperation read) =>
         ValueFlow
             .FindReads(read.Local, read)
             .Where(use => use.Syntax.SpanStart < read.Syntax.SpanStart)
+            .SelectMany(use => GetFilledCopies(use).Prepend(use))
             .SelectMany(GetAddedValues);
+
+    /// <summary>Returns the uses of a collection in the method to which it is passed.</summary>
+    private IEnumerable<IOperation> GetFilledCopies(IOperation use) =>
+        use.Parent is IArgumentOperation && StateContainer.FromType(use.Type!) is not null
+            ? new ForwardFlow(context, cancellationToken).GetCopies(use)
+            : [];
 
     private static IEnumerable<IOperation> GetAddedValues(IOperation target) =>
         target.Parent switch

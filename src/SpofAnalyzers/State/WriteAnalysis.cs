@@ -27,6 +27,7 @@ internal sealed class WriteAnalysis(
     LongLivedMemory memory,
     ValueOriginTracer origins,
     MissAnalysis misses,
+    EntryLifetime lifetime,
     FactContext context,
     CancellationToken cancellationToken
 )
@@ -43,13 +44,8 @@ internal sealed class WriteAnalysis(
             yield break;
         }
 
-        var value = origins
-            .Trace(write.Values)
-            .With(write.Kind == ContainerOperation.Update ? ValueSources.Previous : ValueSources.None);
-        var start = CreateFrame(write.Site, origins.Trace(write.Key), value, write.Kind == ContainerOperation.GetOrAdd);
-        var frames = FlowSearch.CreateAcrossMethods([start], frame =>
-            FindEffect(frame, write) is null ? FindCallers(frame, write) : []
-        );
+        var start = CreateFrame(write);
+        var frames = SearchFrames(start, write);
         foreach (var frame in frames.GetLeaves())
         {
             yield return FindEffect(frame, write) ?? WriteEffect.None;
@@ -73,18 +69,84 @@ internal sealed class WriteAnalysis(
             return false;
         }
 
-        var paths = FlowSearch.CreateAcrossMethods([write.Site], site =>
-            CodeTriggers.FindCallers(site, context, cancellationToken)
-        );
-        var sites = paths.GetNodes().ToList();
-        var otherCode = sites.SelectMany(site => site.GetEnclosingFunction().Descendants()).Except(sites);
-        return !paths.IsCutShort
-            && !otherCode.Any(MaySave)
+        var paths = SearchCallers(write);
+        return !MaySave(paths.GetNodes().ToList())
+            && !paths.IsCutShort
             && paths.GetLeaves().All(site => CodeTriggers.Find(site) == CodeTrigger.Request);
+    }
 
-        bool MaySave(IOperation code) =>
-            code is IInvalidOperation
-            || (code is IInvocationOperation call && LibrarySources.ClassifyCall(call, context) == ValueSources.Loaded);
+    /// <summary>Returns true if the key or the value of a write contains a random number on some call path.</summary>
+    public bool HasRandomPart(MemoryAccess write) =>
+        SearchFrames(CreateFrame(write), write).GetNodes().Any(frame => frame.Key.Union(frame.Value).Has(ValueSources.Random));
+
+    /// <summary>Returns true if a route or message evicts an entry, and the evicting method or its caller saves a change.</summary>
+    public bool FollowsSave(MemoryAccess eviction)
+    {
+        var nearby = CodeTriggers.FindCallers(eviction.Site, context, cancellationToken).Prepend(eviction.Site);
+        return nearby.Any(site => site.GetEnclosingFunction().Descendants().Any(code => code != site && IsSave(code)))
+            && SearchCallers(eviction)
+                .GetLeaves()
+                .Any(site => CodeTriggers.IsRequestOrMessage(site) && !CodeTriggers.IsGetRoute(site));
+    }
+
+    /// <summary>Returns true for a call that writes to a store, itself or in the method that it calls.</summary>
+    private bool IsSave(IOperation code)
+    {
+        var callee = code is IInvocationOperation call
+            ? Callees.Get(context).FindBody(call.TargetMethod, cancellationToken)
+            : null;
+        return callee
+            .Descendants()
+            .Prepend(code)
+            .Any(step =>
+                step switch
+                {
+                    IInvocationOperation write => Rules.StoreWrites.IsPersistenceCall(write),
+                    _ => step
+                        is IInvalidOperation
+                        {
+                            Syntax: InvocationExpressionSyntax,
+                            Parent: IAwaitOperation { Parent: IExpressionStatementOperation }
+                        },
+                }
+            );
+    }
+
+    /// <summary>Returns true if a consumer, callback or worker does nothing but evict. Each instance may be notified in that way.</summary>
+    public bool MayBeBroadcast(MemoryAccess eviction) =>
+        SearchCallers(eviction)
+            .GetLeaves()
+            .Any(site =>
+                CodeTriggers.Find(site) is not (CodeTrigger.Request or CodeTrigger.Disposal)
+                && (CodeTriggers.IsRequestOrMessage(site) || site.GetEnclosingFunction() is IAnonymousFunctionOperation)
+                && !MaySave([site])
+            );
+
+    private FlowSearch<IOperation> SearchCallers(MemoryAccess access) =>
+        CodeTriggers.SearchCallers(access.Site, context, cancellationToken);
+
+    /// <summary>Returns true if the functions of a call path make another call that could write to a store.</summary>
+    private bool MaySave(List<IOperation> path) =>
+        path.SelectMany(site => site.GetEnclosingFunction().Descendants())
+            .Except(path)
+            .Any(code =>
+                code is IInvalidOperation
+                || (
+                    code is IInvocationOperation call
+                    && !MemoryCacheEntries.IsCacheMethod(call.TargetMethod)
+                    && LibrarySources.ClassifyCall(call, context) == ValueSources.Loaded
+                )
+            );
+
+    private FlowSearch<Frame> SearchFrames(Frame start, MemoryAccess write) =>
+        FlowSearch.CreateAcrossMethods([start], frame => FindEffect(frame, write) is null ? FindCallers(frame, write) : []);
+
+    private Frame CreateFrame(MemoryAccess write)
+    {
+        var value = origins
+            .Trace(write.Values)
+            .With(write.Kind == ContainerOperation.Update ? ValueSources.Previous : ValueSources.None);
+        return CreateFrame(write.Site, origins.Trace(write.Key), value, write.Kind == ContainerOperation.GetOrAdd);
     }
 
     private Frame CreateFrame(IOperation site, ValueOrigin key, ValueOrigin value, bool isOnMiss) =>
@@ -117,7 +179,7 @@ internal sealed class WriteAnalysis(
     private WriteEffect? FindEffectOnMiss(Frame frame, MemoryAccess write)
     {
         var (site, key, value) = frame;
-        if (memory.Shape == StateShape.Queue || key.Has(ValueSources.Random) || frame.AwaitsFactory)
+        if (memory.Shape == StateShape.Queue || key.Has(ValueSources.Random | ValueSources.Previous) || frame.AwaitsFactory)
         {
             return null;
         }
@@ -127,10 +189,16 @@ internal sealed class WriteAnalysis(
             return null;
         }
 
+        if (misses.IsFilledByCallback(site))
+        {
+            return WriteEffect.Reloads;
+        }
+
         var isUpdate = value.Has(ValueSources.Previous) && !misses.IsInMissBranch(site);
         if (value.Has(ValueSources.Loaded))
         {
-            return frame.IsOnMiss || (!isUpdate && IsCopy(frame) && misses.FollowsRead(site)) ? WriteEffect.Reloads : null;
+            var isLoadedAgain = frame.IsOnMiss || (!isUpdate && IsCopy(frame) && misses.FollowsRead(site));
+            return isLoadedAgain && (memory.HoldsResources || !value.IsCreatedWithout(key)) ? WriteEffect.Reloads : null;
         }
 
         var isFetchedAgain =
@@ -179,7 +247,14 @@ internal sealed class WriteAnalysis(
         frame.Value.Inputs.IsEmpty
         && !frame.Value.Has(ValueSources.Random)
         && (memory.CanExpire || frame.Value.Has(ValueSources.Clock))
-        && (write.Kind == ContainerOperation.Update || misses.FollowsRead(frame.Site));
+        && (write.Kind == ContainerOperation.Update || misses.FollowsRead(frame.Site))
+        && !(frame.Value.Has(ValueSources.Previous) && IsLastingCount());
+
+    /// <summary>A count is no throttle if it lasts for more than seconds, or if a success resets it.</summary>
+    private bool IsLastingCount() =>
+        lifetime.GetSeconds(hasDeadline: true) is { } seconds
+            ? seconds > EntryLifetime.MaxThrottleSeconds
+            : lifetime.CanBeReset();
 
     /// <summary>Returns the effect of a write in a function that a framework calls, or null if source code calls it.</summary>
     private WriteEffect? FindEffectAtEntryPoint(Frame frame, MemoryAccess write)
@@ -216,7 +291,10 @@ internal sealed class WriteAnalysis(
                 && trigger == CodeTrigger.Initialization
                 && write.Site.IsInLoop()
                 && !entry.Has(ValueSources.Previous);
-            return fillsPool || entry.Has(ValueSources.Loaded) ? WriteEffect.Reloads : WriteEffect.None;
+
+            // A write that can only change an existing entry brings none back after a restart.
+            var needsEntry = frame.Key.Has(ValueSources.Previous) || misses.FollowsExitOnMiss(write.Site);
+            return fillsPool || (entry.Has(ValueSources.Loaded) && !needsEntry) ? WriteEffect.Reloads : WriteEffect.None;
         }
 
         if (!CarriesData(frame, write))
@@ -250,7 +328,7 @@ internal sealed class WriteAnalysis(
         if (IsCopy(frame))
         {
             // Nothing loads this entry on a miss, so a later request depends on the one that stored it.
-            return !key.Inputs.IsEmpty && !memory.CanExpire;
+            return !key.Inputs.IsEmpty && (!memory.CanExpire || value.IsCreatedWithout(key));
         }
 
         return !entry.AllInputs.IsEmpty || entry.Has(ValueSources.Random | ValueSources.Loaded);

@@ -72,7 +72,7 @@ internal static class PrecisionPage
         page.Append(
             "\n## Cases from public code\n\nEach rule that warns has at least ten cases, taken from public code where it was likely to warn and rewritten as small programs\n"
                 + "(`tests/Spof.Tests/Corpus/PublicExamples`). A warning is *expected* if it was model-labelled as worth acting on. Only a rule's own ten cases are a\n"
-                + "true first try; its warnings on the cases of other rules were model-labelled after the run. 32 expectations were changed later, with the definitions of the four main rules.\n\n"
+                + "true first try; its warnings on the cases of other rules were model-labelled after the run. 34 expectations were changed later, with the definitions of the four main rules.\n\n"
                 + "| Rule | Cases | Expected | False at first try | Missed at first try | False now | Missed now |\n|---|---|---|---|---|---|---|\n"
         );
         foreach (var rule in AllRules.ById.Keys)

@@ -8,7 +8,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P01",
             "static map of orders, filled in a controller, removed on payment",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
             using Microsoft.AspNetCore.Mvc;
@@ -109,7 +109,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P04",
             "pending one-time codes",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             using System.Security.Cryptography;
 
@@ -153,7 +153,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P05",
             "device pairing requests",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             using System.Collections.Concurrent;
 
@@ -351,7 +351,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P10",
             "static list of webhook events, appended by an endpoint",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/webhooks", (WebhookEvent hook) =>
@@ -425,7 +425,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P13",
             "static next invoice number",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/invoices", (InvoiceRequest request) => new Invoice(Invoices.Next(), request.Customer));
@@ -877,7 +877,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P26",
             "file chunks until the upload is complete",
-            "SPOF4001 warning",
+            "SPOF4001 info",
             """
             using Microsoft.AspNetCore.Mvc;
 

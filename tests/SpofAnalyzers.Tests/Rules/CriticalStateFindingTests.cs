@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Rules;
+using SpofAnalyzers.State;
 using SpofAnalyzers.Tests.Harness;
 using SpofAnalyzers.Tests.Http;
 
@@ -73,7 +74,7 @@ public sealed class CriticalStateFindingTests
 
         var finding = Assert.Single(AnalyzeCarts(Change + insertion));
 
-        Assert.Contains($"what {writer} writes", finding.FormatMessage(), StringComparison.Ordinal);
+        Assert.Contains($"what {writer} stored", finding.FormatMessage(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -103,7 +104,7 @@ public sealed class CriticalStateFindingTests
             """
         );
 
-        Assert.Equal("a restart loses only short-lived data", Assert.Single(findings).Caveat);
+        Assert.Equal("an entry ends with its connection", Assert.Single(findings).Caveat);
     }
 
     [Fact]
@@ -158,19 +159,30 @@ public sealed class CriticalStateFindingTests
         string shortReader
     )
     {
-        var field = new string('C', 65);
+        var field = new string('C', 70);
         var (context, files) = ClientCode.CreateContext(FactOptions.Default, CreateProgram(PutCart).Replace("Carts", field));
         var state = Assert.Single(StateFactExtractor.Extract(context, files, TestContext.Current.CancellationToken));
 
         var findings = Rule.AnalyzeFacts(
-            new() { State = [state with { Writer = writer, Reader = reader }] },
+            new()
+            {
+                State =
+                [
+                    state with
+                    {
+                        Writer = writer,
+                        Reader = reader,
+                        Evidence = state.Evidence with { Harm = StateHarm.HandOver },
+                    },
+                ],
+            },
             context,
             TestContext.Current.CancellationToken
         );
 
         Assert.Equal(
-            $"'Store.{field}' keeps what {shortWriter} writes in memory, "
-                + $"so {shortReader} misses it on another or restarted replica. Use a shared store.",
+            $"'Store.{field}' is kept in memory, so on another instance, "
+                + $"{shortReader} misses what {shortWriter} gave out. Use a shared store.",
             Assert.Single(findings).FormatMessage()
         );
     }

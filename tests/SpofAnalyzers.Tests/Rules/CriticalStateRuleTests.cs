@@ -900,14 +900,8 @@ public sealed class CriticalStateRuleTests
                 """
                 private List<Order>? [|_orders|];
                 public object? ReadOrders() => _orders;
-                private Dictionary<string, List<Order>> _byCustomer = new();
-                public object? ReadByCustomer() => _byCustomer;
 
-                public void Place(Order order)
-                {
-                    (_orders ??= []).Add(order);
-                    _byCustomer[order.Customer] = [order];
-                }
+                public void Place(Order order) => (_orders ??= []).Add(order);
                 """
             )
         );
@@ -1031,7 +1025,7 @@ public sealed class CriticalStateRuleTests
             )
         );
         Assert.Equal(
-            "'Book._orders' keeps what Book.Place writes in memory, so Book.ReadOrders misses it on another or restarted replica. Use a shared store.",
+            "'Book._orders' is kept in memory, so each restart loses what Book.Place stored. Use a shared store.",
             found.GetMessage()
         );
         Assert.Equal(2, found.AdditionalLocations.Count);

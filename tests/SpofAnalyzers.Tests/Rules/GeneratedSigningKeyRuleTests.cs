@@ -18,6 +18,24 @@ public sealed class GeneratedSigningKeyRuleTests
     public async Task A_random_key_that_validates_tokens_is_a_warning(string code) =>
         Assert.Equal(DiagnosticSeverity.Warning, Assert.Single(await Test.RunAsync(CreateProgram(code + Validation))).Severity);
 
+    [Theory]
+    [InlineData("", "Jwt:Key", DiagnosticSeverity.Warning)]
+    [InlineData("""if (builder.Configuration["Jwt:Key"] is null)""", "Jwt:Key", DiagnosticSeverity.Info)]
+    [InlineData("", "Run:Id", null)]
+    public async Task A_random_secret_is_followed_through_the_configuration(
+        string guard,
+        string key,
+        DiagnosticSeverity? expected
+    )
+    {
+        var code = $"""
+            {guard} builder.Configuration["{key}"] = Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
+            var key = new SymmetricSecurityKey(Encoding.UTF8.GetBytes(builder.Configuration["Jwt:Key"]!));
+            """;
+
+        Assert.Equal(expected, (await Test.RunAsync(CreateProgram(code + Validation))).SingleOrDefault()?.Severity);
+    }
+
     [Fact]
     public async Task A_random_default_for_a_missing_setting_is_a_note()
     {

@@ -35,12 +35,34 @@ public sealed class HardCodedEndpointFindingTests
         Assert.Equal(count, Analyze($"""new TcpClient("{host}", 6667);""").Length);
 
     [Theory]
-    [InlineData("true", """new HttpClient().GetAsync("https://api.harborbank.net");""")]
-    [InlineData(null, """new HttpClient().GetAsync("https://harbor.fly.dev");""")]
-    [InlineData(null, """new HttpClient().GetAsync("https://orders.corp");""")]
-    [InlineData(null, """new NpgsqlConnection("Host=pg.harborbank.net");""")]
-    public void Only_a_public_web_host_of_another_owner_is_a_third_party_address(string? expected, string statement) =>
-        Assert.Equal(expected, Assert.Single(Analyze(statement)).Properties["thirdPartyAddress"]);
+    [InlineData(1, """Send(new Errand("https://api.harborbank.net/", "v1"));""")]
+    [InlineData(1, """var errand = new Errand("", "v1") { Root = "https://api.harborbank.net/" }; Send(errand);""")]
+    [InlineData(0, """Send(new Errand(args[0] ?? "https://api.harborbank.net/", "v1"));""")]
+    [InlineData(0, """Send(new Errand(args[0], "https://api.harborbank.net/"));""")]
+    [InlineData(0, """new List<Errand>().Add(new Errand("https://api.harborbank.net/", "v1"));""")]
+    public void A_host_is_reported_if_it_starts_the_address_of_a_request_object_that_is_sent(int count, string use)
+    {
+        const string Sender = """
+            Send(new Errand(args[1], "v2"));
+            void Send(Errand errand) => new HttpClient().GetAsync($"{errand.Root}?next={errand.Path}");
+            record Errand(string Root, string Path);
+            """;
+
+        Assert.Equal(count, Analyze(use + Sender).Length);
+    }
+
+    [Fact]
+    public void A_constant_URL_is_reported_at_the_constant_that_has_its_host()
+    {
+        var finding = Assert.Single(
+            Analyze("""const string Root = "https://api.harborbank.net/"; new HttpClient().GetAsync($"{Root}rates");""")
+        );
+
+        Assert.Equal(
+            "\"https://api.harborbank.net/\"",
+            $"{finding.Location.SourceTree!.GetRoot(TestContext.Current.CancellationToken).FindNode(finding.Location.SourceSpan)}"
+        );
+    }
 
     [Theory]
     [InlineData("api.stripe.com", "it is the global endpoint of a known vendor")]

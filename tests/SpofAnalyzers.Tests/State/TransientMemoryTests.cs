@@ -5,7 +5,7 @@ using SpofAnalyzers.Tests.Harness;
 
 namespace SpofAnalyzers.Tests.State;
 
-/// <summary>State is a warning only if a later request would notice its loss, and the message names both requests.</summary>
+/// <summary>State is a warning only if a later request would notice its loss, and the message names the harm.</summary>
 public sealed class TransientMemoryTests
 {
     private const string Routes = """
@@ -19,16 +19,16 @@ public sealed class TransientMemoryTests
     private const string Refresh = "if (text is not { Length: > 1 }) { text = File.ReadAllText(id); m[id] = text; } return text;";
 
     [Fact]
-    public async Task The_message_names_the_writer_the_reader_and_the_effect() =>
+    public async Task The_message_names_the_writer_and_the_harm() =>
         Assert.Equal(
-            "'Holder.m' keeps what PUT /notes/{id} writes in memory, so GET /notes misses it on another or restarted replica. Use a shared store.",
+            "'Holder.m' is kept in memory, so each restart loses what PUT /notes/{id} stored. Use a shared store.",
             await FindMessageAsync(Routes, Notes)
         );
 
     [Theory]
-    [InlineData("if (m) return; m = true; try { Save(); } finally { m = false; }", "return id;", DiagnosticSeverity.Info)]
-    [InlineData("m = true;", "m = false; return id;", DiagnosticSeverity.Warning)]
-    public async Task A_flag_is_short_lived_only_if_it_marks_a_run(string write, string read, DiagnosticSeverity expected)
+    [InlineData("if (m) return; m = true; try { Save(); } finally { m = false; }", "return id;")]
+    [InlineData("m = true;", "m = false; return id;")]
+    public async Task A_flag_is_a_note(string write, string read)
     {
         const string Test = """app.MapGet("/open", (Holder holder) => holder.Check());""";
         var members = $$"""
@@ -39,14 +39,14 @@ public sealed class TransientMemoryTests
             void Save() => File.WriteAllText("out", "");
             """;
 
-        Assert.Equal(expected, (await FindAsync(Routes + Test, members))?.Severity);
+        Assert.Equal(DiagnosticSeverity.Info, (await FindAsync(Routes + Test, members))?.Severity);
     }
 
     [Fact]
     public async Task The_prefix_of_a_route_group_is_shown_as_a_wildcard() =>
         Assert.Contains(
-            "so GET */notes misses it",
-            await FindMessageAsync(Routes.Replace("app.MapGet", """app.MapGroup("/api").MapGet"""), Notes),
+            "what PUT */notes/{id} stored",
+            await FindMessageAsync(Routes.Replace("app.MapPut", """app.MapGroup("/api").MapPut"""), Notes),
             StringComparison.Ordinal
         );
 
@@ -118,7 +118,7 @@ public sealed class TransientMemoryTests
             public async Task SendAsync(string id) => await m[id].WriteAsync("hello");
             """;
         const string Message =
-            "'Holder.m' keeps connections or callbacks of GET /listen in memory, so POST /send cannot reach them from another replica. Add a backplane.";
+            "'Holder.m' is kept in memory, so POST /send cannot reach the connections or callbacks of GET /listen on another instance. Add a backplane.";
 
         Assert.Equal(isReported ? Message : null, await FindMessageAsync(Listen + sender, Members));
     }

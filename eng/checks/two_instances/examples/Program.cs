@@ -1,4 +1,4 @@
-// The setting "Example" names a method, such as "Good.Web.HoldSeats". The method registers its services and maps its routes.
+// The setting "Example" names a method, such as "Good.Web.KeepState". The method registers its services and maps its routes.
 var builder = WebApplication.CreateBuilder();
 builder.Logging.SetMinimumLevel(LogLevel.Warning);
 

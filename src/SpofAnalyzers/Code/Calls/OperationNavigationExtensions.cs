@@ -311,6 +311,7 @@ internal static class OperationNavigationExtensions
             "FromSeconds" => number,
             "FromMinutes" => number * 60,
             "FromHours" => number * 3600,
+            "FromDays" => number * 86400,
             _ => null,
         };
     }

@@ -37,7 +37,7 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
         }
 
         if (
-            HardCodedAddress.GetConstantEndpoint(sink, context) is not { Host: var host }
+            HardCodedAddress.GetConstantEndpoint(sink) is not { Host: var host }
             || HardCodedIpAddress.ClassifyIpAddress(host, context) is null
         )
         {

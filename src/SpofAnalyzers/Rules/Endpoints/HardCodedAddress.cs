@@ -10,13 +10,9 @@ internal static class HardCodedAddress
     /// addresses that are not constants, overridable defaults, relative addresses, lists of hosts, and code that runs only in
     /// development.
     /// </summary>
-    public static ParsedEndpoint? GetConstantEndpoint(EndpointSink sink, FactContext context)
+    public static ParsedEndpoint? GetConstantEndpoint(EndpointSink sink)
     {
-        if (
-            context.Options.ApplicationKind is not (ApplicationKind.Server or ApplicationKind.Client)
-            || sink.IsDevelopmentOnly
-            || sink.IsUsedOnlyWhenUnconfigured
-        )
+        if (sink.IsDevelopmentOnly || sink.IsUsedOnlyWhenUnconfigured)
         {
             return null;
         }

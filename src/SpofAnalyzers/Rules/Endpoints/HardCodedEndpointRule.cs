@@ -32,6 +32,35 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         CancellationToken cancellationToken
     ) => FindFirstPerHost(facts.Sinks, context, cancellationToken);
 
+    /// <summary>Returns the findings in code to which the rule does not apply. Only a scan knows whether it is deployed.</summary>
+    public static IEnumerable<RuleFinding> AnalyzeOutsideServer(
+        CompilationFacts facts,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) => IsOutsideServer(context) ? FindFirstPerHost(facts.Sinks, context, cancellationToken) : [];
+
+    /// <summary>Returns the finding for a literal that a call graph has traced to a client; null if its host is exempt.</summary>
+    public static RuleFinding? AnalyzeLiteral(
+        SyntaxToken literal,
+        Server server,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var location = literal.GetLocation();
+        var address = new AddressFact
+        {
+            Source = AddressSource.Literal,
+            Text = literal.ValueText,
+            Location = location,
+        };
+        var typeName = literal.Parent!.FirstAncestorOrSelf<TypeDeclarationSyntax>()?.Identifier.ValueText ?? "Program";
+        return AnalyzeSink(new(address, server, typeName, location, IsDevelopmentOnly: false), context, cancellationToken);
+    }
+
+    private static bool IsOutsideServer(FactContext context) =>
+        context.Options.ApplicationKind is ApplicationKind.Tool or ApplicationKind.Library;
+
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
         FactContext context,
@@ -97,16 +126,39 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         CancellationToken cancellationToken
     ) =>
         from sink in sinks
-        from address in sink.Address.Literals
-        let finding = AnalyzeSink(sink with { Address = address }, context, cancellationToken)
+        from use in SplitByLiteral(sink, context, cancellationToken)
+        let finding = AnalyzeSink(use, context, cancellationToken)
         where finding is not null
         group finding by finding.Properties[FindingKeys.Host] into findings
         select findings.First();
 
+    /// <summary>Returns a sink for each constant. One that an object carries to a shared sender is named after its own class.</summary>
+    private static IEnumerable<EndpointSink> SplitByLiteral(
+        EndpointSink sink,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var carried = sink is { Address.Source: AddressSource.Unknown, Server.IsWeb: true, Value: { } value }
+            ? new CarriedAddresses(context, cancellationToken).Find(value)
+            : [];
+        return sink
+            .Address.Literals.Select(literal => sink with { Address = literal })
+            .Concat(
+                carried.Select(use =>
+                    sink with
+                    {
+                        Address = use.Literal,
+                        ContainingTypeName = use.Creation.GetContainingTypeName(),
+                    }
+                )
+            );
+    }
+
     /// <summary>Analyzes one sink. Returns null if its address is not constant, not remote or exempt.</summary>
     private static RuleFinding? AnalyzeSink(EndpointSink sink, FactContext context, CancellationToken cancellationToken)
     {
-        if (HardCodedAddress.GetConstantEndpoint(sink, context) is not { } endpoint)
+        if (HardCodedAddress.GetConstantEndpoint(sink) is not { } endpoint)
         {
             return null;
         }
@@ -121,7 +173,8 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             return null;
         }
 
-        return CreateHostFinding(endpoint.Host, classification, sink, context, cancellationToken);
+        var finding = CreateHostFinding(endpoint.Host, classification, sink);
+        return IsOutsideServer(context) ? finding.WithProperty(FindingKeys.IsOutsideServer, "true") : finding;
     }
 
     /// <summary>
@@ -176,22 +229,12 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
             || HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host);
     }
 
-    private static RuleFinding CreateHostFinding(
-        string host,
-        HostClassification classification,
-        EndpointSink sink,
-        FactContext context,
-        CancellationToken cancellationToken
-    )
+    private static RuleFinding CreateHostFinding(string host, HostClassification classification, EndpointSink sink)
     {
-        var isThirdParty =
-            classification.Class == HostClass.PublicName
-            && sink.Server.IsWeb
-            && !HostOwner.IsOwnHost(host, context, cancellationToken);
         var properties = ImmutableDictionary<string, string?>
             .Empty.Add(FindingKeys.DependencyKind, sink.Server.Key)
             .Add(FindingKeys.Host, host)
-            .Add(FindingKeys.IsThirdPartyAddress, isThirdParty ? "true" : null)
+            .Add(FindingKeys.IsHardCoded, "true")
             .Add(FindingKeys.VendorCategory, classification.Category);
 
         // A vendor with one global endpoint has no other address to switch to.

@@ -49,5 +49,8 @@ internal static class FactOptionsReader
                 .. reader.GetList(OptionKeys.StateTypesCritical) ?? [],
                 .. catalogs.SelectMany(c => c.CriticalStateTypes),
             ],
+            AssumesSeveralInstances =
+                defaults.AssumesSeveralInstances
+                || "recommended".Equals(reader.GetBuildProperty("SpofAnalysisMode"), StringComparison.OrdinalIgnoreCase),
         };
 }

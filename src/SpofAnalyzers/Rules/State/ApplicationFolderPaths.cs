@@ -25,15 +25,52 @@ internal static class ApplicationFolderPaths
     /// <summary>The names of the folders that conventionally hold durable data.</summary>
     private static readonly string[] DurableFolderNames = ["uploads", "upload", "App_Data", "wwwroot"];
 
-    /// <summary>Describes the root of a path under the application's folder. Returns null for other or temporary paths.</summary>
-    public static string? DescribeApplicationRoot(IOperation path, FactContext context, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns the segments of a path that is under the application's folder for some caller. Returns null for other or
+    /// temporary paths.
+    /// </summary>
+    public static IReadOnlyList<IOperation>? FindSegments(
+        IOperation path,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (ValueFlow.SplitPath(path, context, cancellationToken) is not [_, ..] segments || segments.Any(IsTemporaryPathSegment))
+        return FlowSearch
+            .CreateAcrossMethods(Split([path]), ReplaceStartByArguments)
+            .GetLeaves()
+            .FirstOrDefault(segments => DescribeRoot(segments[0]) is not null);
+
+        IEnumerable<IReadOnlyList<IOperation>> Split(IEnumerable<IOperation?> paths) =>
+            from value in paths.OfType<IOperation>()
+            let segments = ValueFlow.SplitPath(value, context, cancellationToken)
+            where segments is [_, ..] && !segments.Any(IsTemporaryPathSegment)
+            select segments;
+
+        IEnumerable<IReadOnlyList<IOperation>> ReplaceStartByArguments(IReadOnlyList<IOperation> segments)
         {
-            return null;
+            if (
+                segments[0]
+                is not IParameterReferenceOperation { Parameter: { ContainingSymbol: IMethodSymbol method } parameter }
+            )
+            {
+                return [];
+            }
+
+            var arguments = Callers
+                .Get(context)
+                .FindKnownCalls(method, cancellationToken)
+                .Where(call => !DevelopmentOnlyCode.IsDevelopmentOnly(call) && !IsForStartup(call))
+                .Select(call => Callers.GetArgument(call, parameter));
+            return Split(arguments).Select(IReadOnlyList<IOperation> (start) => [.. start, .. segments.Skip(1)]);
         }
 
-        return segments[0] switch
+        bool IsForStartup(IOperation call) =>
+            call is IInvocationOperation && CodePhase.GetPhase(call, context, cancellationToken) == UsePhase.Startup;
+    }
+
+    /// <summary>Describes the first segment of a path under the application's folder. Returns null for any other.</summary>
+    public static string? DescribeRoot(IOperation start) =>
+        start switch
         {
             IPropertyReferenceOperation
             {
@@ -41,23 +78,22 @@ internal static class ApplicationFolderPaths
             } when IsDeclaredInMetadata(property) => property.Name,
             IInvocationOperation { TargetMethod: { Name: "GetCurrentDirectory", ContainingType.Name: "Directory" } method } =>
                 method.Name,
-            var segment when FindHomeFolder(segment) is { } folder => folder,
+            _ when FindHomeFolder(start) is { } folder => folder,
             { ConstantValue: { HasValue: true, Value: string text } } => DurableFolderNames.FirstOrDefault(k =>
                 StartsWithFolder(text, k)
             ),
             _ => null,
         };
-    }
 
     /// <summary>
     /// Returns the known start of a path, relative to the application's folder, with <c>{key}</c> for a segment that a setting
     /// names. It is empty if no part is known.
     /// </summary>
-    public static string GetRelativePath(IOperation path, FactContext context, CancellationToken cancellationToken)
+    public static string GetRelativePath(IReadOnlyList<IOperation> path, FactContext context, CancellationToken cancellationToken)
     {
-        var segments = ValueFlow
-            .SplitPath(path, context, cancellationToken)!
-            .Select(segment => GetConstantSegmentText(segment) ?? FindSettingPlaceholder(segment, context, cancellationToken));
+        var segments = path.Select(segment =>
+            GetConstantSegmentText(segment) ?? FindSettingPlaceholder(segment, context, cancellationToken)
+        );
 
         // A first segment that is not constant, such as ContentRootPath, is the application's folder itself.
         var relativeSegments = segments.Where((segment, index) => index > 0 || segment is not null);

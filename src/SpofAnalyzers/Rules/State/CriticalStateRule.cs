@@ -9,17 +9,17 @@ namespace SpofAnalyzers.Rules;
 /// </remarks>
 internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
 {
-    private const string FixText =
-        "Move the state to a shared store (a database, a distributed cache or a broker), or make it possible to rebuild the state from one.";
-
     private const string BackplaneFixText =
         "Add a backplane: publish each message through a broker, and let every instance deliver it to its own connections.";
+
+    private const string EvictionFixText =
+        "Keep the copy in a shared cache, publish each eviction to all instances, or let the entries expire within minutes.";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.CriticalState,
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' keeps {1} in memory, so {2}. {3}.",
+        "'{0}' is kept in memory, so {1}. {2}.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
@@ -44,7 +44,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             && memory.Writes.FirstOrDefault(w => CodeTriggers.Find(w.Site) != CodeTrigger.Initialization) is { } write
         )
         {
-            return new(write.Site, write.Site, IsCertain: true);
+            return new(write.Site, write.Site, IsCertain: true) { Harm = StateHarm.Record };
         }
 
         var usage = new MemoryUsage(memory, context, cancellationToken);
@@ -53,13 +53,13 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             return null;
         }
 
-        if (FindOnlyCopy(usage) is not { } evidence || usage.Lifetime.IsWorkerCursor())
+        if ((FindOnlyCopy(usage) ?? usage.FindEviction()) is not { } evidence || usage.IsWorkerCursor())
         {
             return null;
         }
 
         var inProduction = ApplyRegistrationOfWriter(evidence, context, cancellationToken);
-        return inProduction is null ? null : ApplyLifetimeOfData(inProduction, usage);
+        return inProduction is null ? null : AddHarm(inProduction, memory, usage, context, cancellationToken);
 
         bool IsListed(IReadOnlyCollection<string> names) =>
             names.Any(name => HasName(owner, name) || HasName(memory.ElementType, name));
@@ -107,24 +107,27 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         };
     }
 
-    /// <summary>Marks short-lived data. Returns null for data that ends with a connection, unless another request needs it.</summary>
-    private static StateEvidence? ApplyLifetimeOfData(StateEvidence evidence, MemoryUsage usage)
+    /// <summary>Adds the harm. Returns null for data that belongs to a connection, unless another request needs it.</summary>
+    private static StateEvidence? AddHarm(
+        StateEvidence evidence,
+        LongLivedMemory memory,
+        MemoryUsage usage,
+        FactContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (usage.HoldsOnlyLiveObjects())
         {
-            return usage.FindDirectSend(evidence);
+            return evidence.Harm == StateHarm.EvictedCopy ? null : usage.FindDirectSend(evidence);
         }
 
-        if (usage.Lifetime.EndsWithConnection())
+        if (usage.Lifetime.EndsWithConnection() && !usage.RunsForRequest(evidence.Read))
         {
-            return usage.RunsForRequest(evidence.Read) ? evidence with { IsShortLived = true } : null;
+            return null;
         }
 
-        return evidence with
-        {
-            IsShortLived = evidence.IsShortLived || usage.Lifetime.ExpiresWithinMinutes(),
-            HasNearDeadline = usage.ChecksNearDeadline(),
-        };
+        var isDecided = evidence is not { Harm: StateHarm.None, HarmlessReason: null };
+        return isDecided ? evidence : new HarmAnalysis(memory, usage, context, cancellationToken).Classify(evidence);
     }
 
     /// <summary>Returns true if a type or one of its type arguments has the last segment of a name.</summary>
@@ -134,7 +137,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
 
     protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken)
     {
-        if (fact.IsPendingWork)
+        if (fact.IsPendingWork || fact is { IsAlternative: true, Evidence.Harm: StateHarm.None })
         {
             return null;
         }
@@ -155,24 +158,56 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
 
     private RuleFinding DescribeState(StateFact fact, FactContext context, CancellationToken cancellationToken)
     {
-        if (fact.Evidence.IsLive)
+        var evidence = fact.Evidence;
+        var (fix, action) = evidence switch
         {
-            return CreateBackplaneFinding(fact);
+            { IsLive: true } => (BackplaneFixText, "Add a backplane"),
+            { Harm: StateHarm.EvictedCopy } => (EvictionFixText, "Use a shared cache"),
+            _ => ($"Move {fact.Memory.Name} to a database or a distributed cache.", "Use a shared store"),
+        };
+        var canMoveToCache =
+            evidence is { IsLive: false, Harm: not StateHarm.EvictedCopy }
+            && fact.Memory.Shape == StateShape.Map
+            && HasSharedCache(context, cancellationToken);
+        var finding = CreateStateFinding(fact, fix, DescribeHarm(fact), action)
+            .WithProperty("hasSharedCache", canMoveToCache ? "true" : null)
+            .WithProperty(FindingKeys.HoldsConnections, evidence.IsLive ? "true" : null)
+            .WithProperty(FindingKeys.IsAlternative, fact.IsAlternative ? "true" : null) with
+        {
+            DependsOnDeployment = fact.IsAlternative,
+        };
+        if (evidence is { IsCertain: false } or { Harm: StateHarm.None })
+        {
+            return finding
+                .WithCaveat(evidence.HarmlessReason!, evidence.IsCertain)
+                .WithProperty(FindingKeys.WorksOnEachInstance, evidence.Harm == StateHarm.None ? "true" : null);
         }
 
-        var consequence = $"{fact.Reader} {fact.Evidence.MissEffect ?? "misses it"} on another or restarted replica";
-        var hasSharedCache = fact.Memory.Shape == StateShape.Map && HasSharedCache(context, cancellationToken);
-        return CreateStateFinding(fact, FixText, $"what {fact.Writer} writes", consequence, "Use a shared store")
-            .WithProperty("hasSharedCache", hasSharedCache ? "true" : null);
+        return finding
+            .WithCaveat(
+                "it does harm only with several instances",
+                evidence.Harm < StateHarm.Barrier && !context.Options.AssumesSeveralInstances
+            )
+            .WithMultiReplicaImpact(evidence.IsLive ? "each reaches only its own" : "each has its own copy");
     }
 
-    private RuleFinding CreateBackplaneFinding(StateFact fact)
+    private static string DescribeHarm(StateFact fact)
     {
-        var content = $"connections or callbacks of {fact.Writer}";
-        var consequence = $"{fact.Reader} cannot reach them from another replica";
-        var finding = CreateStateFinding(fact, BackplaneFixText, content, consequence, "Add a backplane")
-            .WithProperty(FindingKeys.HoldsConnections, "true");
-        return fact.Evidence.IsCertain ? finding.WithMultiReplicaImpact("each reaches only its own") : finding;
+        var (writer, reader) = (fact.Writer, fact.Reader);
+        return fact.Evidence switch
+        {
+            { Harm: StateHarm.Record, MissEffect: { } effect } => $"{reader} {effect} after each restart",
+            { Harm: StateHarm.Record } => $"each restart loses what {writer} stored",
+            { Harm: StateHarm.Barrier, IsCount: true } => $"each restart resets the count that {writer} acts on",
+            { Harm: StateHarm.Barrier } => $"after a restart, what {writer} blocked is allowed again",
+            { Harm: StateHarm.HandOver, IsLive: true } =>
+                $"{reader} cannot reach the connections or callbacks of {writer} on another instance",
+            { Harm: StateHarm.HandOver } => $"on another instance, {reader} misses what {writer} gave out",
+            { Harm: StateHarm.EvictedCopy } =>
+                $"{writer} evicts it in one instance, and {reader} keeps the old value in the others",
+            { MissEffect: { } effect } => $"{reader} {effect} on another or restarted instance",
+            _ => $"on another or restarted instance, {reader} misses what {writer} wrote",
+        };
     }
 
     /// <summary>

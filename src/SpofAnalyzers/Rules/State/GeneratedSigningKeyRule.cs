@@ -62,10 +62,19 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
             .WithHostCaveat("no code is known to validate tokens with it", !isValidated)
             .WithCaveat(
                 "production may configure a key instead",
-                !origins.TrueForAll(IsRandom) || RegistrationConditions.IsConditional(operation.Syntax)
+                !origins.TrueForAll(IsRandom)
+                    || RegistrationConditions.IsConditional(operation.Syntax)
+                    || IsConditionalSetting(search.GetNodes())
             );
         return finding.Caveat is null ? finding.WithMultiReplicaImpact("they reject each other's tokens") : finding;
     }
+
+    private static bool IsConditionalSetting(IEnumerable<IOperation> values) =>
+        values.Any(value =>
+            value.GetParentSkippingConversions()
+                is ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } }
+            && RegistrationConditions.IsConditional(value.Syntax)
+        );
 
     private static IEnumerable<IOperation> GetOperands(IOperation operation) =>
         operation.ChildOperations.Select(child => ((child as IArgumentOperation)?.Value ?? child).UnwrapConversionsAndAwaits());
@@ -87,8 +96,39 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
                 .FindKnownCalls(method, cancellationToken)
                 .Select(call => Callers.GetArgument(call, parameter)?.UnwrapConversions())
                 .OfType<IOperation>(),
-            _ => ValueFlow.GetSources(value, context, cancellationToken),
+            _ => FindSettingWrites(value, context, cancellationToken) is [_, ..] written
+                ? written
+                : ValueFlow.GetSources(value, context, cancellationToken),
         };
+
+    /// <summary>Returns the values that the program itself assigns to the setting that an expression reads.</summary>
+    private static List<IOperation> FindSettingWrites(IOperation value, FactContext context, CancellationToken cancellationToken)
+    {
+        if (
+            value is not (IPropertyReferenceOperation or IInvocationOperation)
+            || ValueFlow.ResolveAddress(value, context, cancellationToken).Key is not { } key
+        )
+        {
+            return [];
+        }
+
+        var values =
+            from tree in context.Trees.Where(context.IsNonGenerated)
+            where
+                FileWordFilter.Get(tree, cancellationToken).MayMention("RandomNumberGenerator")
+                || FileWordFilter.Get(tree, cancellationToken).MayMention("NewGuid")
+            from assignment in CodeAccessLog
+                .MarkAsRead(tree.GetRoot(cancellationToken))
+                .DescendantNodes()
+                .OfType<AssignmentExpressionSyntax>()
+            where assignment.Left is ElementAccessExpressionSyntax or ImplicitElementAccessSyntax
+            let write = SourceOperations.Get(context).GetOperation(assignment, cancellationToken) as ISimpleAssignmentOperation
+            where
+                write?.Target is IPropertyReferenceOperation { Arguments: [var name] }
+                && key.Equals(name.Value.ConstantValue.Value as string, StringComparison.OrdinalIgnoreCase)
+            select write.Value.UnwrapConversionsAndAwaits();
+        return [.. values];
+    }
 
     private static bool IsRandom(IOperation value) =>
         value switch

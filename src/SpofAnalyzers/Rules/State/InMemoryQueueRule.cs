@@ -20,7 +20,7 @@ internal sealed class InMemoryQueueRule() : InProcessStateRule(Rule)
         new(RuleSubject.State, RequiredUse.Execution, "state in memory", "use a shared store");
 
     protected override RuleFinding? AnalyzeState(StateFact fact, FactContext context, CancellationToken cancellationToken) =>
-        fact.IsPendingWork
+        fact is { IsPendingWork: true, IsAlternative: false }
             ? CreateStateFinding(fact, FixText, $"queues work of {fact.Writer} in memory for {fact.Reader}")
                 .WithProperty(FindingKeys.WorksOnEachInstance, "true")
             : null;

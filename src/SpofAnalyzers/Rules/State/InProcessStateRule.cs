@@ -12,11 +12,7 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
         CompilationFacts facts,
         FactContext context,
         CancellationToken cancellationToken
-    ) =>
-        facts
-            .State.Where(fact => !fact.IsAlternative)
-            .Select(fact => AnalyzeState(fact, context, cancellationToken))
-            .OfType<RuleFinding>();
+    ) => facts.State.Select(fact => AnalyzeState(fact, context, cancellationToken)).OfType<RuleFinding>();
 
     public override IEnumerable<RuleFinding> AnalyzeFile(
         SyntaxTree tree,
@@ -61,8 +57,6 @@ internal abstract class InProcessStateRule(DiagnosticDescriptor descriptor) : Fa
             .WithProperty("stateShape", fact.Memory.Shape.ToString().ToLowerInvariant());
         return isCertain
             ? finding
-                .WithCaveat("a restart loses only short-lived data", fact.Evidence.IsShortLived)
-                .WithCaveat("only a worker of the same process reads it", fact.Evidence.IsOnlyForWorker)
             : finding.WithHostCaveat("no request is known to write it").WithProperty("hasUnknownWriter", "true");
     }
 

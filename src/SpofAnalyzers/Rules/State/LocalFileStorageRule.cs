@@ -82,7 +82,7 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
             ),
             _ => default,
         };
-        if (path is null || ApplicationFolderPaths.DescribeApplicationRoot(path, context, cancellationToken) is not { } root)
+        if (path is null || ApplicationFolderPaths.FindSegments(path, context, cancellationToken) is not { } segments)
         {
             return null;
         }
@@ -97,19 +97,31 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
             return null;
         }
 
-        if (!CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames))
+        if (!MayUseFilesLater(context, cancellationToken))
         {
             return null;
         }
 
+        var root = ApplicationFolderPaths.DescribeRoot(segments[0])!;
         return CreateFinding(operation.GetNameLocation(), FixText, apiName, root)
             .WithProperty(FindingKeys.DependencyKind, "localDisk")
             .WithCaveat("a program that uses its home folder often runs on one machine", root is ['~', ..])
             .WithMultiReplicaImpact(
                 "each sees only its own files",
-                path: ApplicationFolderPaths.GetRelativePath(path, context, cancellationToken)
+                path: ApplicationFolderPaths.GetRelativePath(segments, context, cancellationToken)
             );
     }
+
+    /// <summary>The program that calls a library may be the one that receives or serves its files.</summary>
+    private static bool MayUseFilesLater(FactContext context, CancellationToken cancellationToken) =>
+        CallSearch.ContainsAnyIdentifier(context, cancellationToken, FileUsageIndicatorNames)
+        || context.Sources.ReferencingCompilations.Any(caller =>
+            FileUsageIndicatorNames.Any(name =>
+                FileWordFilter
+                    .FindFiles(caller, name, cancellationToken)
+                    .Any(tree => IdentifierSearch.FindIdentifiers(name, tree, cancellationToken).Any())
+            )
+        );
 
     private static bool CreatesWritableStream(IObjectCreationOperation creation, FactContext context) =>
         context.IsType(creation.Type, "System.IO.StreamWriter")

@@ -86,7 +86,7 @@ internal static class StateFactExtractor
                 var assemblies = memory.Member is { IsStatic: false }
                     ? ObjectLifetimes.Get(context).GetExternalRegisteringAssemblies(owner, cancellationToken)
                     : [];
-                var writer = EntryPointNames.Find(evidence.Write, context, cancellationToken).First();
+                var writer = EntryPointNames.Find(evidence.Write, context, cancellationToken, isWrite: true).First();
                 var reader = EntryPointNames
                     .Find(evidence.Read, context, cancellationToken)
                     .FirstOrDefault(name => name != writer);
@@ -104,16 +104,37 @@ internal static class StateFactExtractor
             }
         }
 
+        if (facts.Count > 0 && IsItemOfReportedStore(owner, context, cancellationToken))
+        {
+            facts.RemoveAll(fact => fact.Memory.Member is { IsStatic: false });
+        }
+
         var ordered = facts
-            .OrderByDescending(fact => (fact.Evidence.IsCertain, fact.IsPendingWork, fact.Memory.Shape != StateShape.Scalar))
+            .OrderByDescending(fact =>
+                (fact.Evidence.IsCertain, fact.IsPendingWork, fact.Memory.Shape != StateShape.Scalar, fact.Evidence.Harm)
+            )
             .ToList();
         return [.. ordered.Where((fact, index) => !ordered.Take(index).Any(earlier => IsPartOf(earlier, fact)))];
     }
 
+    /// <summary>Returns true if the objects of a type are kept in a collection that has a finding of its own.</summary>
+    private static bool IsItemOfReportedStore(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
+    {
+        var lifetimes = ObjectLifetimes.Get(context);
+        return !lifetimes.IsLongLived(type, cancellationToken)
+            && lifetimes.FindHoldingCollection(type, cancellationToken) is { ContainingType: var holder } items
+            && lifetimes.FindHoldingCollection(holder, cancellationToken) is null
+            && ExtractFromType(holder, context, cancellationToken)
+                .Any(fact => fact.Memory.Member?.Name == (items.AssociatedSymbol ?? items).Name);
+    }
+
     /// <summary>Returns true for an index, count or flag that must move with a store, and so is not reported separately.</summary>
     private static bool IsPartOf(StateFact store, StateFact other) =>
-        other.Memory is { Shape: StateShape.Scalar, Member: not null }
-        || other.Evidence.Write.GetEnclosingFunction() == store.Evidence.Write.GetEnclosingFunction();
+        (other.Memory is { Shape: StateShape.Scalar, Member: not null } && other.Evidence.Harm <= store.Evidence.Harm)
+        || (
+            other.Memory.CanExpire == store.Memory.CanExpire
+            && other.Evidence.Write.GetEnclosingFunction() == store.Evidence.Write.GetEnclosingFunction()
+        );
 
     private static IEnumerable<INamedTypeSymbol> GetTypes(INamespaceOrTypeSymbol container)
     {

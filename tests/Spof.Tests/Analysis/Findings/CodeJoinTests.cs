@@ -72,70 +72,37 @@ public sealed class CodeJoinTests
     }
 
     [Fact]
-    public void A_single_instance_and_its_in_process_state_are_one_finding_with_ordered_fixes()
+    public void State_is_a_finding_beside_the_single_instance_and_the_first_step_of_its_fix()
     {
         var system = CreateStatefulSystem(1, true);
         system.CodeFindings.Add(CreateStateFinding());
-        var finding = Assert.Single(system.Analyze().Findings);
-        Assert.Equal(("SPOF7001", FindingLevel.Error), (finding.RuleId, finding.Level));
-        Assert.Equal(["entry:web"], finding.Stops);
-        Assert.StartsWith("'cart' runs 1 instance and keeps state in memory.", finding.Message, StringComparison.Ordinal);
+
+        var findings = system.Analyze().Findings;
+
+        Assert.Equal(
+            [("SPOF7001", FindingLevel.Error), ("SPOF4001", FindingLevel.Warning)],
+            findings.Select(f => (f.RuleId, f.Level))
+        );
         Assert.StartsWith(
             "Move CartStore._carts to a shared store, then run two instances",
-            finding.Fix,
+            findings[0].Fix,
             StringComparison.Ordinal
         );
-        Assert.Equal("src/CartStore.cs", finding.Chain[0].At.Path);
     }
 
     [Fact]
-    public void A_code_finding_about_a_field_is_merged_into_the_system_finding()
-    {
-        var system = CreateStatefulSystem(3, true);
-        system.CodeFindings.Add(CreateStateFinding());
-        Assert.Equal("SPOF7060", Assert.Single(system.Analyze().Findings).RuleId);
-    }
-
-    [Fact]
-    public void State_that_is_accepted_in_code_stays_a_separate_finding()
-    {
-        var system = CreateStatefulSystem(3, true);
-        system.CodeFindings.Add(
-            CreateStateFinding() with
-            {
-                Stated = new DeclaredAcceptance("team", "planned", "2027-03-31", new SourcePosition("src/CartStore.cs", 8)),
-            }
+    public void State_that_does_no_harm_is_no_step_of_the_fix() =>
+        Assert.StartsWith(
+            "Run two instances",
+            Assert.Single(CreateStatefulSystem(1, false).Analyze().Findings).Fix,
+            StringComparison.Ordinal
         );
-        Assert.Equal(["SPOF4001", "SPOF7060"], system.Analyze().Findings.Select(f => f.RuleId).Order());
-    }
 
     private static CodeFinding CreateStateFinding() =>
         CreateCodeFinding("SPOF4001", "code:Cart/CartStore", null) with
         {
             Evidence = CreateProject(true).State[0].Evidence,
         };
-
-    [Fact]
-    public void State_in_several_instances_is_reported_as_diverging() =>
-        Assert.Contains(
-            "runs 3 instances, but each has its own",
-            CreateStatefulSystem(3, true).Analyze().Findings.Single(f => f.RuleId == "SPOF7060").Message
-        );
-
-    [Fact]
-    public void State_that_is_not_critical_is_not_reported() =>
-        Assert.DoesNotContain(CreateStatefulSystem(1, false).Analyze().Findings, f => f.RuleId == "SPOF7060");
-
-    [Fact]
-    public void State_that_no_entry_point_needs_is_a_note()
-    {
-        var system = new SystemBuilder()
-            .AddComponent("web", 3)
-            .AddEntryPoint("web")
-            .AddComponent(CreateComponent("cart") with { Projects = ["code:Cart"] });
-        system.Projects.Add(CreateProject(true));
-        Assert.Equal(FindingLevel.Note, system.Analyze().Findings.Single().Level);
-    }
 
     private static SystemBuilder CreatePaymentSystem() =>
         new SystemBuilder()

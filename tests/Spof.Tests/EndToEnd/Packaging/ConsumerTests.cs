@@ -118,7 +118,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [InlineData("Plain", "note", "warning", "note")]
     [InlineData("None", null, null, null)]
     [InlineData("Minimal", null, "warning", "note")]
-    [InlineData("Recommended", "warning", "warning", "warning")]
+    [InlineData("Recommended", "warning", "warning", "note")]
     [InlineData("Strict", "warning", "warning", "warning")]
     [InlineData("StrictErrors", "error", "error", "error")]
     public void A_preset_decides_what_is_reported(string project, string? dns, string? thirdParty, string? state)

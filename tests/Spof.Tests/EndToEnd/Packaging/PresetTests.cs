@@ -9,7 +9,7 @@ namespace Spof.EndToEnd.Tests.Packaging;
 [EndToEnd]
 public sealed class PresetTests(PackedPackage package) : PackageTestBase(package)
 {
-    private static readonly string[] Flagships = ["SPOF1001", "SPOF2001", "SPOF3001", "SPOF4001"];
+    private static readonly string[] Flagships = ["SPOF1001", "SPOF2001", "SPOF2003", "SPOF3001", "SPOF4001"];
 
     private static readonly string[] Recommended =
     [
@@ -17,7 +17,6 @@ public sealed class PresetTests(PackedPackage package) : PackageTestBase(package
         "SPOF2009",
         "SPOF3002",
         "SPOF3006",
-        "SPOF4001",
         "SPOF4002",
         "SPOF4004",
         "SPOF4005",

@@ -144,10 +144,13 @@ public sealed partial class RulePageTests
                 )
             );
         Assert.All(pages.Concat(messages), source =>
-            Assert.All(GetRuleIdRegex().Matches(source.Text), id =>
+            Assert.All(GetRuleIdRegex().Matches(source.Text).Where(id => !IsStoredId(id.Value, source.File)), id =>
                 Assert.True(RuleBook.Find(id.Value) is not null, $"{Path.GetFileName(source.File)} names {id.Value}")
             )
         );
+
+        static bool IsStoredId(string id, string file) =>
+            id == "SPOF7060" && Path.GetFileName(file) is "CHANGELOG.md" or "RuleIds.cs";
     }
 
     [Fact]

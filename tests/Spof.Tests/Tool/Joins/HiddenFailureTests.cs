@@ -87,7 +87,7 @@ public sealed class HiddenFailureTests
             .AddProgram("desk", $"builder.Services.AddSingleton<Desk>().Add{lifetime}<Notes>();", Routes, types)
             .Deploy("desk", 2);
 
-        Assert.Equal(isState, await system.GetFindingAsync("SPOF7060") is not null);
+        Assert.Equal(isState, await system.GetFindingAsync("SPOF4001") is not null);
     }
 
     [Fact]

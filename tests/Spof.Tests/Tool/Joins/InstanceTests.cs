@@ -480,6 +480,7 @@ public sealed class InstanceTests
                 """
             )
             .ScanAsync();
-        Assert.Equal(holders, string.Join(' ', scan.Findings.Where(f => f.RuleId == "SPOF7060").Select(f => f.NodeName).Order()));
+        var blocked = scan.System.Targets[0].Components.Where(component => !component.ScaleOutBlockers.IsEmpty);
+        Assert.Equal(holders, string.Join(' ', blocked.Select(component => component.Name).Order()));
     }
 }

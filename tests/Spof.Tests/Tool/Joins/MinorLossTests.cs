@@ -168,8 +168,8 @@ public sealed class MinorLossTests
     [Theory]
     [InlineData("tides.seacharts.io", "throw;", FindingLevel.Warning)]
     [InlineData("tides.seacharts.io", "return string.Empty;", FindingLevel.Note)]
-    [InlineData("tides.azurewebsites.net", "return string.Empty;", FindingLevel.Warning)]
-    public async Task The_fixed_address_of_a_third_party_is_a_note_unless_users_require_it(
+    [InlineData("tides.azurewebsites.net", "return string.Empty;", FindingLevel.Note)]
+    public async Task A_hard_coded_host_is_a_warning_unless_its_calls_have_a_fallback(
         string host,
         string handler,
         FindingLevel level

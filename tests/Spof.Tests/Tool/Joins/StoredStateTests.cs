@@ -55,7 +55,7 @@ public sealed class StoredStateTests
 
         Assert.Equal(
             isState,
-            await CreateSystem("builder.Services.AddSingleton<INotes, Notes>();", notes).GetFindingAsync("SPOF7060") is not null
+            await CreateSystem("builder.Services.AddSingleton<INotes, Notes>();", notes).GetFindingAsync("SPOF4001") is not null
         );
     }
 
@@ -100,7 +100,7 @@ public sealed class StoredStateTests
 
         Assert.Equal(
             expected,
-            (await CreateSystem(setup, Notes + "namespace Other { interface INotes; }").GetFindingAsync("SPOF7060"))?.Level
+            (await CreateSystem(setup, Notes + "namespace Other { interface INotes; }").GetFindingAsync("SPOF4001"))?.Level
         );
     }
 
@@ -135,50 +135,7 @@ public sealed class StoredStateTests
             .AddUsings("desk", "Microsoft.AspNetCore.Mvc", "System.Reflection")
             .Deploy("desk", 2);
 
-        Assert.Equal(expected, (await system.GetFindingAsync("SPOF7060"))?.Level);
-    }
-
-    [Theory]
-    [InlineData(
-        "RegisterCustomerDeliveryAddress.InvokeAsync",
-        "DescribeCustomerDeliveryAddress.InvokeAsync",
-        "what RegisterCustomerDeliveryAddress writes"
-    )]
-    [InlineData("CustomerDeliveryAddressEndpoints.Register", "CustomerDeliveryAddressEndpoints.Describe", "what Register writes")]
-    [InlineData(
-        "CustomerDeliveryAddressController.Register",
-        "CustomerDeliveryReportsController.Describe",
-        "what Register writes"
-    )]
-    public async Task A_long_message_keeps_the_names_that_tell_the_writer_from_the_reader(
-        string writer,
-        string reader,
-        string expected
-    )
-    {
-        var types = $$"""
-            static class NotesAboutCustomers { public static readonly Dictionary<string, string> Texts = []; }
-            public partial class {{writer.Split('.')[0]}} : ControllerBase
-            {
-                [HttpPut("/")] public void {{writer.Split('.')[
-                1
-            ]}}(string id, string text) => NotesAboutCustomers.Texts[id] = text;
-            }
-            public partial class {{reader.Split('.')[0]}} : ControllerBase
-            {
-                [HttpGet("/")] public string {{reader.Split('.')[1]}}(string id) => NotesAboutCustomers.Texts[id];
-            }
-            """;
-        var assessment = await new SmallSystem()
-            .AddProgram("desk", "builder.Services.AddControllers();", "app.MapControllers();", types)
-            .AddUsings("desk", "Microsoft.AspNetCore.Mvc")
-            .ScanAsync();
-
-        Assert.Contains(
-            expected,
-            assessment.System.CodeFindings.Single(finding => finding.RuleId == "SPOF4001").Message,
-            StringComparison.Ordinal
-        );
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF4001"))?.Level);
     }
 
     [Theory]
@@ -202,11 +159,11 @@ public sealed class StoredStateTests
             .AddProgram("desk", "", Routes, Notes)
             .Deploy("desk", 2, SmallSystem.FormatVariable("CanSeed", setting));
 
-        Assert.Equal(expected, (await system.GetFindingAsync("SPOF7060"))!.Level);
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF4001"))!.Level);
     }
 
     [Fact]
-    public async Task The_entries_of_a_cache_are_named_and_counted_by_their_keys()
+    public async Task Each_group_of_cache_entries_has_its_own_finding()
     {
         const string Carts = """
             app.MapPut("/carts", (IMemoryCache c, string id, string text) => { c.Set("carts:" + id, text); });
@@ -218,11 +175,9 @@ public sealed class StoredStateTests
             .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
             .Deploy("desk", 2);
 
-        var finding = await system.GetFindingAsync("SPOF7060");
+        var findings = (await system.ScanAsync()).Findings.Where(f => f is { RuleId: "SPOF4001", Level: FindingLevel.Warning });
 
-        Assert.Equal(FindingLevel.Warning, finding!.Level);
-        Assert.Contains("IMemoryCache[carts]", finding.Properties["held"], StringComparison.Ordinal);
-        Assert.Equal("2", finding.Properties["heldCount"]);
+        Assert.Equal(["IMemoryCache[carts]", "IMemoryCache[orders]"], findings.Select(f => f.Message.Split('\'')[1]).Order());
     }
 
     [Fact]
@@ -263,13 +218,19 @@ public sealed class StoredStateTests
     }
 
     [Theory]
-    [InlineData(5, 1, FindingLevel.Note)]
-    [InlineData(5, 2, FindingLevel.Warning)]
-    [InlineData(600, 1, FindingLevel.Error)]
-    public async Task State_that_soon_expires_is_a_note_with_one_instance(int minutes, int replicas, FindingLevel expected)
+    [InlineData("Guid.NewGuid().ToString()", 5, 1, FindingLevel.Note)]
+    [InlineData("Guid.NewGuid().ToString()", 5, 2, FindingLevel.Warning)]
+    [InlineData("id", 5, 2, FindingLevel.Note)]
+    [InlineData("id", 600, 1, FindingLevel.Warning)]
+    public async Task Only_a_hand_over_depends_on_the_number_of_instances(
+        string key,
+        int minutes,
+        int replicas,
+        FindingLevel expected
+    )
     {
         var routes = $$"""
-            app.MapPut("/", (IMemoryCache cache, string id, string text) => { cache.Set(id, text, TimeSpan.FromMinutes({{minutes}})); });
+            app.MapPut("/", (IMemoryCache cache, string id, string text) => { cache.Set({{key}}, text, TimeSpan.FromMinutes({{minutes}})); });
             app.MapGet("/", (IMemoryCache cache, string id) => cache.Get<string>(id));
             """;
         var system = new SmallSystem()
@@ -277,10 +238,7 @@ public sealed class StoredStateTests
             .AddUsings("desk", "Microsoft.Extensions.Caching.Memory")
             .Deploy("desk", replicas);
 
-        Assert.Equal(
-            expected,
-            (await system.ScanAsync()).Findings.Single(finding => finding.Properties.ContainsKey("held")).Level
-        );
+        Assert.Equal(expected, (await system.GetFindingAsync("SPOF4001"))!.Level);
     }
 
     [Theory]
@@ -344,10 +302,10 @@ public sealed class StoredStateTests
         var routes = $$"""
             var codes = new Dictionary<string, (int Code, DateTime Until)>();
             app.MapPut("/", (string id, int code) => { codes[id] = (code, DateTime.UtcNow.{{lifetime}}); });
-            app.MapGet("/", (string id, int code) => codes.Remove(id, out var entry) && {{test}} && entry.Code == code);
+            app.MapGet("/", (string id, int code) => codes.TryGetValue(id, out var entry) && {{test}} && entry.Code == code);
             """;
 
-        Assert.Equal(isShortLived, (await FindStateAsync(routes))!.IsShortLived);
+        Assert.Equal(isShortLived, await FindStateAsync(routes) is null);
     }
 
     [Fact]
@@ -360,6 +318,37 @@ public sealed class StoredStateTests
             """;
 
         Assert.Equal("middleware", (await FindStateAsync(Routes))!.Reader);
+    }
+
+    [Theory]
+    [InlineData("Directory.GetCurrentDirectory()", true)]
+    [InlineData("Path.GetTempPath()", false)]
+    public async Task A_path_is_followed_from_one_library_through_an_interface_to_the_writer_in_another(string root, bool isState)
+    {
+        var paths = $$"""
+            using System.IO;
+            public static class Folders { public static readonly string Images = Path.Combine({{root}}, "images"); }
+            """;
+        const string Disk = """
+            using System.IO;
+            public interface IFiles { void Save(string folder, string name, byte[] data); }
+            public class Disk : IFiles
+            {
+                public void Save(string folder, string name, byte[] data) => File.WriteAllBytes(Path.Combine(folder, name), data);
+            }
+            """;
+        const string Routes = """
+            app.UseStaticFiles();
+            app.MapPut("/{name}", (IFiles files, string name, byte[] data) => files.Save(Folders.Images, name, data));
+            """;
+        var system = new SmallSystem()
+            .AddProgram("desk", "builder.Services.AddSingleton<IFiles, Disk>();", Routes)
+            .AddProgram("post", "", SmallSystemParts.Plain)
+            .AddLibrary("paths", paths, "desk")
+            .AddLibrary("disk", Disk, "desk", "post")
+            .Deploy("desk", 2);
+
+        Assert.Equal(isState ? FindingLevel.Warning : null, (await system.GetFindingAsync("SPOF4011"))?.Level);
     }
 
     private static async Task<StateHolder?> FindStateAsync(string routes, string types = "")

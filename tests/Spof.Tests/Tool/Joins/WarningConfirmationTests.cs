@@ -137,10 +137,10 @@ public sealed class WarningConfirmationTests
     }
 
     [Theory]
-    [InlineData("true", true)]
-    [InlineData("false", false)]
-    [InlineData("#{InMemory}#", false)]
-    public async Task State_blocks_scaling_only_if_the_deployment_selects_its_class(string setting, bool isBlocked)
+    [InlineData("true", FindingLevel.Warning)]
+    [InlineData("false", null)]
+    [InlineData("#{InMemory}#", FindingLevel.Note)]
+    public async Task State_blocks_scaling_only_if_the_deployment_selects_its_class(string setting, FindingLevel? expected)
     {
         const string Setup = """
             if (builder.Configuration.GetValue<bool>("InMemory")) builder.Services.AddSingleton<INotes, MemoryNotes>();
@@ -166,11 +166,11 @@ public sealed class WarningConfirmationTests
 
         var findings = (await system.ScanAsync()).Findings;
 
+        Assert.Equal(expected, findings.SingleOrDefault(finding => finding.RuleId == "SPOF4001")?.Level);
         Assert.Equal(
-            isBlocked,
-            Assert.Single(findings, finding => finding.Level > FindingLevel.Note).Properties.ContainsKey("held")
+            expected == FindingLevel.Warning,
+            findings.Single(finding => finding.RuleId == "SPOF7001").Fix.StartsWith("Move MemoryNotes", StringComparison.Ordinal)
         );
-        Assert.Equal(setting != "false", findings.Any(finding => finding.Properties.ContainsKey("held")));
     }
 
     [Theory]

@@ -27,15 +27,11 @@ public sealed class ChangeTests
                         .Analyze(assessment.System, FailureSimulator.ApplyFixes(assessment.System, target, [advice.Id]))
                         .Findings;
 
-                    // The code model still contains the state, so the advice must include that step explicitly.
-                    var open = after.Where(f =>
-                        f.RuleId != "SPOF7060" || !advice.Text.Contains("to a shared store, then", StringComparison.Ordinal)
-                    );
-                    Assert.DoesNotContain(open, f =>
+                    Assert.DoesNotContain(after, f =>
                         f.NodeId == advice.NodeId
                         && f is { IsCertainSingleFailure: true, RuleId: "SPOF7001" or "SPOF7006" or "SPOF7010" }
                     );
-                    Assert.DoesNotContain(open, f =>
+                    Assert.DoesNotContain(after, f =>
                         f.Level >= FindingLevel.Warning && f.Level > before.GetValueOrDefault((f.RuleId, f.NodeId))
                     );
                 }

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Spof.Model.Json;
 using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.StoredFiles;
 
@@ -85,7 +86,49 @@ public sealed class StoredBaselineTests : IDisposable
         var ruleIds = difference["findings"]!.AsArray().Select(change => (string)change!["ruleId"]!).ToList();
         Assert.Contains("SPOF2003", ruleIds);
         Assert.DoesNotContain(ruleIds, id => id is "SPOF7060" or "SPOF7070" or "SPOF7071" or "SPOF7072");
-        Assert.Contains("added state or dependencies", difference["skippedChecks"]!.AsArray().GetValues<string>());
+        Assert.Contains("lost retries", difference["skippedChecks"]!.AsArray().GetValues<string>());
+    }
+
+    [Theory]
+    [InlineData(Version1)]
+    [InlineData(Version2)]
+    public async Task The_state_of_a_component_covers_the_finding_of_its_store(string release)
+    {
+        var baseline = Fixture.GetPath($"{release}/FragileShop.baseline.json");
+
+        var (_, json, _) = await ShopFixture.RunAsync([
+            "diff",
+            baseline,
+            "--format",
+            "json",
+            "--path",
+            Checkout.GetSamplePath("FragileShop"),
+        ]);
+
+        var ruleIds = JsonNode.Parse(json)!["findings"]!.AsArray().Select(change => (string)change!["ruleId"]!);
+        Assert.DoesNotContain(ruleIds, id => id is "SPOF4001" or "SPOF7060");
+    }
+
+    [Theory]
+    [InlineData("rule: SPOF7060, node: storefront", true)]
+    [InlineData("finding: FINGERPRINT", true)]
+    [InlineData("rule: SPOF7060, node: orders", false)]
+    public async Task An_acceptance_of_the_state_of_a_component_covers_its_store(string selector, bool isAccepted)
+    {
+        var stored = BaselineJson.Read(File.ReadAllBytes(Fixture.GetPath($"{Version2}/FragileShop.baseline.json")))!;
+        selector = selector.Replace("FINGERPRINT", stored.Findings.First(finding => finding.RuleId == "SPOF7060").Fingerprint);
+        var until = DateTime.UtcNow.AddDays(60).ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
+        using var sample = new SampleCopy("FragileShop");
+        Directory.CreateDirectory(Path.Combine(sample.Folder, ".spof"));
+        File.WriteAllText(
+            Path.Combine(sample.Folder, ".spof/risks.yml"),
+            $"- {{ {selector}, owner: shop, reason: planned for the spring, until: {until} }}\n"
+        );
+
+        var (_, json, _) = await ShopFixture.RunAsync(["scan", sample.Folder, "--format", "json"]);
+
+        var store = JsonNode.Parse(json)!["findings"]!.AsArray().Single(finding => (string)finding!["ruleId"]! == "SPOF4001");
+        Assert.Equal(isAccepted, store!["acceptance"] is not null);
     }
 
     [Fact]

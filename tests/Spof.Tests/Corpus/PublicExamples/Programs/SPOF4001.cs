@@ -187,7 +187,7 @@ public sealed class BusinessSettings(IConfiguration configuration)
     }
 }
 
-//# SPOF4001 | A one-time ticket for data that another request fetches
+//# none | first SPOF4001 | A one-time ticket for data that another request fetches
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Tickets>();
 var app = builder.Build();
@@ -293,7 +293,7 @@ public class CartOfPage
     public void Remove(Guid id) => _items.TryRemove(id, out _);
 }
 
-//# SPOF4001 | first SPOF4001 SPOF4005 | Game rooms and their players in a hub
+//# none | first SPOF4001 SPOF4005 | Game rooms and their players in a hub
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();
