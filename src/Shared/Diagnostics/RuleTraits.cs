@@ -102,6 +102,11 @@ sealed record RuleTraits(
     /// <summary>The ID of the system rule whose finding about the same line includes this one; null if there is none.</summary>
     public string? IncludedIn { get; init; }
 
+    /// <summary>
+    /// True if a warning means that requests fail or data is lost while nothing is down, or that a probe spreads a failure.
+    /// </summary>
+    public bool IsHarmful { get; init; }
+
     /// <summary>True for data that each instance has to itself.</summary>
     public bool IsAboutData => Subject is RuleSubject.Memory or RuleSubject.State or RuleSubject.Files;
 

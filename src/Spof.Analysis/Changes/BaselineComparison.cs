@@ -153,13 +153,28 @@ public sealed class BaselineComparison
         var changeAssessment = applySettings(_current with { Findings = findingsAboutChange });
         changes.InsertRange(0, changeAssessment.AnalyzedFindings.Select(f => DescribeFindingChange(f, before: null)!));
 
+        // An error about the change itself usually has the same cause as the warnings that the change adds.
+        var hasError = changeAssessment.UnacceptedFindings.Any(f => f.Level == FindingLevel.Error);
+        var harmful = changes
+            .Where(change => !hasError && newOrWorseFingerprints.Contains(change.Now!.Fingerprint))
+            .Select(change => (change.Now!.Level, Finding: SeverityPolicy.ApplyChange(change.Now)))
+            .Where(item => item.Finding.Level > item.Level)
+            .Select(item => item.Finding)
+            .DistinctBy(finding => finding.Fingerprint)
+            .ToDictionary(finding => finding.Fingerprint);
+        changes = changes.ConvertAll(change =>
+            change with
+            {
+                Now = harmful.GetValueOrDefault(change.Now!.Fingerprint, change.Now),
+            }
+        );
         changes.AddRange(goneFindings.Select(f => new FindingChange(FindingChangeKind.Gone, null, f, [])));
 
-        // If the change may cause an outage, such as by deleting a database, findings that disappear are not improvements.
+        // If the change breaks something, such as by deleting a database, findings that disappear are not improvements.
         var mayCauseOutage = changeAssessment.UnacceptedFindings.Any(f =>
             f is { RuleId: RuleIds.ChangeCausesOutage or RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning }
         );
-        if (mayCauseOutage)
+        if (mayCauseOutage || hasError || harmful.Count > 0)
         {
             changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
         }
@@ -170,10 +185,9 @@ public sealed class BaselineComparison
                 {
                     IsInBaseline = true,
                 }
-                : f with
+                : harmful.GetValueOrDefault(f.Fingerprint, f with { Level = PremisePolicy.GetLevelOfChange(f) }) with
                 {
                     IsInBaseline = false,
-                    Level = PremisePolicy.GetLevelOfChange(f),
                 }
         );
         return _current with
@@ -304,18 +318,47 @@ public sealed class BaselineComparison
             }
         }
 
+        MatchRenamedCode(baselineByFingerprint);
         return baselineByFingerprint;
 
         (string, string?, FailureClass?, string?) GetFallbackMatchKey(BaselineFinding finding)
         {
             var target = retainedTargetIds.Contains(finding.TargetId) ? finding.TargetId : null;
 
-            // The host of a Compose project has the name of the project, which is also in the id of the target.
-            var isNamedAfterTarget =
-                finding.Class == FailureClass.Host
-                && finding.TargetId!.EndsWith($":{finding.NodeName}", StringComparison.Ordinal);
-            return (finding.RuleId, isNamedAfterTarget ? null : finding.Client ?? finding.NodeName, finding.Class, target);
+            // The host of a Compose project is named after its folder, which differs between checkouts.
+            return (
+                finding.RuleId,
+                finding.Class == FailureClass.Host ? null : finding.Client ?? finding.NodeName,
+                finding.Class,
+                target
+            );
         }
+    }
+
+    /// <summary>Matches the remaining findings about classes by their rule, unless there are more of them than before.</summary>
+    private void MatchRenamedCode(Dictionary<string, BaselineFinding> baselineByFingerprint)
+    {
+        var gone = _baseline.Findings.Except(baselineByFingerprint.Values).Where(IsAboutCode).ToLookup(GetKey);
+        var added = _currentFindingsByFingerprint.Values.Where(f =>
+            !baselineByFingerprint.ContainsKey(f.Fingerprint) && IsAboutCode(f)
+        );
+        foreach (var group in added.ToLookup(GetKey).Where(group => group.Count() <= gone[group.Key].Count()))
+        {
+            foreach (
+                var (current, earlier) in group
+                    .OrderByDescending(f => f.Level)
+                    .Zip(gone[group.Key].OrderByDescending(f => f.Level))
+            )
+            {
+                baselineByFingerprint.Add(current.Fingerprint, earlier);
+            }
+        }
+
+        // A client has its destination, and a host its name, as an identity that a rename keeps.
+        static bool IsAboutCode(BaselineFinding finding) => finding is { TargetId: null, Client: null };
+
+        static (string, string?) GetKey(BaselineFinding finding) =>
+            (finding.RuleId, new NodeId(finding.NodeId).IsHost ? finding.NodeId : null);
     }
 
     private FindingChange? DescribeFindingChange(Finding now, BaselineFinding? before)

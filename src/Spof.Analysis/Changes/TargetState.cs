@@ -175,6 +175,9 @@ internal sealed class TargetState
             IsPublic = _publicIds.Contains(component.Id),
             IsEntryPoint = _entryPointComponentIds.Contains(component.Id),
             Instances = component.Instances.Min,
+            MaxInstances = component.Instances.Max,
+            HasPersistentVolume = component.HasPersistentVolume,
+            IsRestarted = component.Repair == SelfHealingPolicy.Unknown ? null : component.Repair != SelfHealingPolicy.None,
             IsPartlyStopped = component.Unknowns.Any(u => u is { What: UnknownFact.RunningSubject, At: not null }),
             IsRedundancyKnown = OutcomeRelevantValues.Enumerate([component], []).All(missing => missing is null),
             Survives = isRedundant

@@ -1,4 +1,3 @@
-using Spof.Analysis.Rules;
 using Spof.Shared;
 
 namespace Spof.Analysis.Findings;

@@ -1,6 +1,5 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
-using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Recommendations;
 

@@ -65,6 +65,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
         new FindingDraft
         {
             RuleId = RuleIds.AllAtOnceRollout,
+            Rule = new() { IsHarmful = true },
             Severity = new(FindingEffect.ReducedAvailability)
             {
                 Mitigation = component.Instances.Min == 1 ? "it runs one instance, which another finding reports" : null,

@@ -36,6 +36,7 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
         new FindingDraft
         {
             RuleId = ruleId,
+            Rule = new() { IsHarmful = effect == FindingEffect.Malfunction },
             Severity = new(effect) { Mitigation = FindMitigation(component, defect) },
             Message = defect.Problem,
             NodeId = component.Id,

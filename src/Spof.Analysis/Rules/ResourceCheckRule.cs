@@ -147,7 +147,9 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         return new FindingDraft
         {
             RuleId = ruleId,
-            Rule = isAboutZones ? new(RuleSubject.Zones, Cause: "one zone", Action: "use a second zone") : RuleTraits.Default,
+            Rule = isAboutZones
+                ? new(RuleSubject.Zones, Cause: "one zone", Action: "use a second zone")
+                : new() { IsHarmful = GetSeverityFacts(component, check).Effect == FindingEffect.LostWork },
             SubjectId = isAboutZones ? component.Id : null,
             Severity = GetSeverityFacts(component, check),
             Message = DescribeProblem(component, check, dependents),

@@ -38,6 +38,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
         return new FindingDraft
         {
             RuleId = ruleId,
+            Rule = new() { IsHarmful = kind is WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional },
             Severity = GetSeverityFacts(kind),
             Message = reason,
             NodeId = component.Id,

@@ -57,6 +57,7 @@ internal static class FindingMapper
         {
             Content = traits.Content,
             IncludedIn = traits.IncludedIn,
+            IsHarmful = traits.IsHarmful,
         };
 
     /// <summary>

@@ -66,6 +66,15 @@ internal static class StockImages
         return !runsScript;
     }
 
+    /// <summary>Returns true if the workload runs a stock store image, and no argument or variable may change its port.</summary>
+    public static bool HasDefaultPort(WorkloadDeclaration workload) =>
+        workload.Unknowns.IsEmpty
+        && IsStandalone(workload)
+        && workload.Containers.All(container =>
+            container.Arguments.IsEmpty
+            && !container.Environment.Any(v => v.Key.Contains("port", StringComparison.OrdinalIgnoreCase))
+        );
+
     private static bool IsExporter(ContainerDeclaration container) =>
         container.Image is { } image && ImageName.GetShortName(image).Contains("exporter", StringComparison.OrdinalIgnoreCase);
 

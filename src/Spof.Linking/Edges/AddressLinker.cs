@@ -178,7 +178,9 @@ internal sealed class AddressLinker(
                 _meshRoutes.Contains(id) && caller.ComponentId != id && graph.FindComponent(caller.ComponentId)!.CanFail;
             if (isAddress && !caller.IsSoft && !isInterceptedByMesh)
             {
-                Ports.CheckAddress(endpoint, caller, evidence[^1]);
+                // The lines that link a workload to its program can follow those of the address.
+                var setting = evidence.LastOrDefault(step => step.Layer == EvidenceLayer.Config);
+                Ports.CheckAddress(endpoint, caller, setting ?? evidence[^1]);
             }
 
             var meshRoute = isInterceptedByMesh ? FindMatchingRoute(endpoint, _meshRoutes[id]) : null;

@@ -1,3 +1,5 @@
+using Spof.Libraries;
+
 namespace Spof.Linking;
 
 /// <summary>Finds addresses whose port the server does not offer.</summary>
@@ -20,7 +22,8 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
         }
 
         var server = hosts.FindServiceWithoutPort(endpoint with { Port = port }, caller.Scope)
-            ?? FindServiceThatPublishes(endpoint.Host, port);
+            ?? FindServiceThatPublishes(endpoint.Host, port)
+            ?? FindStockStore(endpoint.Host, port);
         if (server is null || server.At.IsGuess)
         {
             return;
@@ -68,6 +71,23 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
             "https" => 443,
             _ => null,
         };
+    }
+
+    /// <summary>Returns the Compose service of a stock database or cache that nothing moves from its default port to this one.</summary>
+    private HostNameDeclaration? FindStockStore(string host, int port)
+    {
+        var stores =
+            from name in graph.Declaration.Kind.IsSingleHost ? graph.Declaration.Names : []
+            where name.Name == host && name.Ports.All(mapping => mapping.Port != port)
+            from workload in graph.Declaration.Workloads
+            where name.WorkloadIds is [var id] && workload.Id == id && StockImages.HasDefaultPort(workload)
+            let server = Server.FindByProduct(graph.FindComponent(workload.Id)?.Technology ?? "")
+            where server is { Kind: not ServerKind.Broker, DefaultPort: not null } && server.DefaultPort != port
+            select name with
+            {
+                Ports = [new(server.DefaultPort!.Value, server.DefaultPort.Value)],
+            };
+        return stores.FirstOrDefault();
     }
 
     /// <summary>Returns the Compose service that has a port only on the host, where other containers do not look for it.</summary>

@@ -108,6 +108,15 @@ public sealed record BaselineComponent
     /// <summary>The number of instances that always run; null if it is unknown.</summary>
     public int? Instances { get; init; }
 
+    /// <summary>The largest number of instances, such as the limit of an autoscaler; null if it is unknown or not recorded.</summary>
+    public int? MaxInstances { get; init; }
+
+    /// <summary>Whether its instances have a persistent volume; null if it is unknown or not recorded.</summary>
+    public bool? HasPersistentVolume { get; init; }
+
+    /// <summary>Whether the platform restarts an instance that exits; null if it is unknown or not recorded.</summary>
+    public bool? IsRestarted { get; init; }
+
     /// <summary>True if the component has several definitions, and one of them has 0 replicas.</summary>
     public bool IsPartlyStopped { get; init; }
 

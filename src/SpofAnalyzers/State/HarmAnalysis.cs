@@ -34,18 +34,17 @@ internal sealed class HarmAnalysis(
             return evidence with { HarmlessReason = "an entry ends with the work that it belongs to" };
         }
 
-        var harm = FindHarm(evidence);
-        return evidence with
-        {
-            Harm = harm,
-            HarmlessReason = harm == StateHarm.None ? "a miss fails only a request that the user can repeat" : null,
-        };
-    }
-
-    private StateHarm FindHarm(StateEvidence evidence)
-    {
         var reads = usage.FindDependentReads();
         var seconds = usage.Lifetime.GetSeconds(usage.ChecksDeadline(reads));
+        var harm = FindHarm(evidence, reads, seconds);
+        var reason = seconds is null
+            ? "the lifetime of an entry is unknown"
+            : "a miss fails only a request that the user can repeat";
+        return evidence with { Harm = harm, HarmlessReason = harm == StateHarm.None ? reason : null };
+    }
+
+    private StateHarm FindHarm(StateEvidence evidence, List<MemoryAccess> reads, double? seconds)
+    {
         var refusals = usage.FindRefusals();
         var isRandom = memory.Writes.Any(usage.HasRandomPart);
 
@@ -64,7 +63,8 @@ internal sealed class HarmAnalysis(
         var isLasting = seconds > EntryLifetime.MaxShortSeconds && !isUsedOnce && !reads.Exists(usage.Dequeues);
         var isStored = isLasting && !starts.TrueForAll(CodeTriggers.IsMiddleware);
         var isRecord = isStored && !starts.TrueForAll(CodeTriggers.IsGetRoute) && memory.Reads.Any(usage.SelectsEntry);
-        if (isBarrier && (evidence.IsCount || !isRecord || !(isNeeded || reads.Exists(usage.ReturnsEntry))))
+        var isUsedAsData = isRecord && !evidence.IsCount && (isNeeded || reads.Exists(usage.ReturnsEntry));
+        if (isBarrier && !isUsedAsData)
         {
             return StateHarm.Barrier;
         }

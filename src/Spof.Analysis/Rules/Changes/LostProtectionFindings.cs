@@ -2,8 +2,8 @@ using Spof.Shared;
 
 namespace Spof.Analysis.Changes;
 
-/// <summary>SPOF7072: a change takes the retries from a client, or the shared state from a program.</summary>
-/// <remarks>The same weakness in a new client or program is only a warning.</remarks>
+/// <summary>SPOF7072: a change takes the retries from a client.</summary>
+/// <remarks>The same weakness in a new client is only a warning.</remarks>
 /// <param name="diff">The result and its baseline.</param>
 /// <param name="changes">The changes in the ordinary findings.</param>
 /// <param name="goneRuleIds">The rules of the findings that are gone. A new finding of such a rule may only have moved.</param>
@@ -15,7 +15,6 @@ internal sealed class LostProtectionFindings(
 {
     private const string Fix = "Restore it, or accept the risk.";
 
-    private readonly ProjectReferenceGraph _references = new(diff.System.Projects);
     private readonly UseIndex _uses = new(diff.System);
 
     /// <summary>Returns an error for each loss that causes a new warning, and a warning for the other lost retries.</summary>
@@ -70,14 +69,9 @@ internal sealed class LostProtectionFindings(
             return null;
         }
 
-        return finding switch
-        {
-            { Rule.Use: RequiredUse.FailingCall } when HasLostRetries(cause) => DescribeLostRetries(finding.NodeName),
-            { Rule.Subject: RuleSubject.State, Level: FindingLevel.Warning, Properties.WorksOnEachInstance: false }
-                when FindScalableProgram(cause) is { } program =>
-                $"The instances of {program.AssemblyName} can no longer replace each other ({finding.RuleId}).",
-            _ => null,
-        };
+        return finding.Rule.Use == RequiredUse.FailingCall && HasLostRetries(cause)
+            ? DescribeLostRetries(finding.NodeName)
+            : null;
     }
 
     private bool HasLostRetries(CodeFinding finding) =>
@@ -85,19 +79,4 @@ internal sealed class LostProtectionFindings(
             .System.Projects.SelectMany(project => project.Dependencies)
             .Where(client => client.ClientIds.Contains(finding.ClientId!))
             .Any(client => client.Resilience?.HasRetry != true && diff.Baseline.RetryingClients.Contains(client.Id));
-
-    /// <summary>
-    /// Returns a program of the baseline that contains a finding and may run several instances; null if there is none.
-    /// </summary>
-    private CodeProject? FindScalableProgram(CodeFinding finding)
-    {
-        var scalableIds = diff
-            .Components.Where(c => c.Component.Instances.Max != 1 && diff.FindBaselineComponent(c) is not null)
-            .SelectMany(c => c.Component.Projects);
-        return diff
-            .System.Projects.IntersectBy(scalableIds, program => program.Id)
-            .FirstOrDefault(program =>
-                _references.GetProjectAndReferences(program).Any(project => project.Id == finding.ProjectId)
-            );
-    }
 }

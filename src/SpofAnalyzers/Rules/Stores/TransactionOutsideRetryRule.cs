@@ -22,6 +22,8 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
         "A retrying execution strategy rejects a transaction outside it, and does not reset the change tracker for one inside it."
     );
 
+    public override RuleTraits Traits { get; } = new() { IsHarmful = true };
+
     public override IReadOnlyList<string> TriggerAssemblies => ["Microsoft.EntityFrameworkCore"];
 
     public override IReadOnlyList<string> CalledMethodNames =>

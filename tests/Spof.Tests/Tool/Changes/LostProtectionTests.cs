@@ -18,7 +18,7 @@ public sealed class LostProtectionTests
     [InlineData("", Plain, 2, false)]
     [InlineData(Plain, Plain, 2, false)]
     [InlineData(SharedKeys, Cookies, 2, true)]
-    [InlineData(SharedKeys, Cookies, 1, false)]
+    [InlineData(SharedKeys, Cookies, 1, true)]
     public async Task Removing_retries_or_shared_keys_is_an_error(string before, string after, int replicas, bool isError)
     {
         var compared = BaselineComparison.Compare(

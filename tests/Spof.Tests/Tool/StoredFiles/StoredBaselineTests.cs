@@ -26,7 +26,7 @@ public sealed class StoredBaselineTests : IDisposable
 
         var lost = JsonValues.FindLost(Fixture.ReadText(name), Encoding.UTF8.GetString(rewritten.ToArray()));
 
-        Assert.All(lost, value => Assert.StartsWith(".baselineVersion", value, StringComparison.Ordinal));
+        Assert.All(lost, value => Assert.Contains(".baselineVersion =", value, StringComparison.Ordinal));
     }
 
     [Theory]
