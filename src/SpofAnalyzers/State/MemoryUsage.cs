@@ -142,9 +142,19 @@ internal sealed class MemoryUsage
             IInvocationOperation { TargetMethod: { ContainingType.Name: "ChannelWriter" } or { Name: "ForEach" } } => true,
             IInvocationOperation call => !ContainerOperations.IsContainerOrChannelEnd(
                 call.GetReceiver()?.UnwrapConversions().Type
-            ),
+            ) || call.Descendants().OfType<IAnonymousFunctionOperation>().Any(SendsToItem),
             _ => false,
         };
+
+    /// <summary>Returns true for a lambda such as <c>item => item.SendAsync()</c>.</summary>
+    private static bool SendsToItem(IAnonymousFunctionOperation lambda) =>
+        lambda
+            .Descendants()
+            .OfType<IParameterReferenceOperation>()
+            .Any(item =>
+                SymbolEqualityComparer.Default.Equals(item.Parameter.ContainingSymbol, lambda.Symbol)
+                && (IsSend(item) || (item.Parent is IMemberReferenceOperation part && IsSend(part)))
+            );
 
     /// <summary>Finds a write of data from a request or caller, and a read that depends on it.</summary>
     public StateEvidence? FindStoredData() => FindStoredData(_writeEffects.Value);

@@ -201,6 +201,7 @@ public sealed class StateHarmTests
 
     [Theory]
     [InlineData(true, "if (S.M.TryGetValue(id, out var wait)) wait.SetResult(); return null;")]
+    [InlineData(true, "return S.M.Select(entry => entry.Value.TrySetResult()).ToList();")]
     [InlineData(false, "return S.M.TryGetValue(id, out var wait) ? Task.WhenAny(wait.Task) : null;")]
     public void A_waiter_must_be_reached_only_if_another_request_ends_the_wait(bool isReported, string read) =>
         Assert.Equal(
