@@ -18,8 +18,9 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.x }
       - run: dotnet pack -o artifacts/packages
-      - run: rm artifacts/packages/SpofAnalyzers.Tool.{linux,osx,win}-*
-      - uses: actions/upload-artifact@v4
+      # The packages for musl stay, because the Native AOT builds for Linux require glibc.
+      - run: rm artifacts/packages/SpofAnalyzers.Tool.{linux-x64,linux-arm64,osx,win}*
+      - uses: actions/upload-artifact@v6
         with: { name: portable, path: artifacts/packages }
   vscode:
     runs-on: ubuntu-latest
@@ -28,7 +29,7 @@ jobs:
       - uses: actions/setup-node@v5
         with: { node-version: 22 }
       - run: npm run package --prefix src/spof-vscode
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with: { name: vscode, path: artifacts/vscode/*.vsix }
   machine-code:
     strategy:
@@ -41,5 +42,5 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.x }
       - run: dotnet pack src/Spof.Tool -o artifacts/packages -p:Native=true
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with: { name: "${{ matrix.runner }}", path: artifacts/packages }

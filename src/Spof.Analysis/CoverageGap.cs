@@ -50,7 +50,12 @@ internal sealed record CoverageGap(string Id, string Reason, CoverageGapScope Sc
         var system = assessment.System;
         foreach (var target in system.AnalyzedTargets.Where(t => t.UnreadProductionFormat is not null))
         {
-            var form = target.Kind.IsApplicationModel ? "AppHost" : "Compose files";
+            var form = target.Kind switch
+            {
+                { IsApplicationModel: true } => "AppHost",
+                { IsSingleHost: true } => "Compose files",
+                _ => "other manifests",
+            };
             var reason = $"{target.UnreadProductionFormat} was not read (use --target to treat the {form} as production)";
             yield return new($"format:{target.UnreadProductionFormat}", reason, Scope);
         }

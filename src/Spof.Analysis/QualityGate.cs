@@ -180,33 +180,12 @@ public static class QualityGate
         Decide(assessment, FindingLevel.Error, strict: false, enforceSlos: false, requestedProject: null).Outcome
         == GateOutcome.Inconclusive;
 
-    /// <summary>Describes each gate setting that a change has relaxed.</summary>
-    public static IEnumerable<string> DescribeRelaxedSettings(SpofSettings before, SpofSettings current)
-    {
-        var earlierSeverity = before.FailOnSeverity ?? FindingLevel.Error;
-        var severity = current.FailOnSeverity ?? FindingLevel.Error;
-        if (earlierSeverity != FindingLevel.None && (severity == FindingLevel.None || severity > earlierSeverity))
-        {
-            yield return $"gate.failOn from {FormatSeverity(earlierSeverity)} to {FormatSeverity(severity)}";
-        }
-
-        if (current.MinimumCoverage < before.MinimumCoverage)
-        {
-            yield return $"gate.coverage from {before.MinimumCoverage:0.#} to {current.MinimumCoverage:0.#}";
-        }
-
-        if (before.IsAvailabilityGateEnabled && !current.IsAvailabilityGateEnabled)
-        {
-            yield return "gate.budget is turned off";
-        }
-    }
-
     private static bool IsCertainInstanceFailure(Finding finding) =>
         finding
             is { Verdict: OutageCertainty.Certain, Level: FindingLevel.Error }
                 and ({ Class: FailureClass.Instance } or { Class: FailureClass.Host, Nodes.IsEmpty: false });
 
-    private static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
+    internal static string FormatSeverity(FindingLevel level) => level.ToString().ToLowerInvariant();
 
     /// <summary>Returns the reason for the first gap that the baseline does not have; null if there is none.</summary>
     private static string? FindNewGap(Assessment assessment, CoverageGapScope scope) =>

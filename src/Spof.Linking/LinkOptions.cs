@@ -17,6 +17,15 @@ public sealed record LinkOptions
     /// <summary>The ID or name of the only deployment to analyze, or null to select the deployments automatically.</summary>
     public string? AnalyzedTarget { get; init; }
 
+    /// <summary>True to analyze every deployment that may be production, as a baseline does.</summary>
+    public bool IncludesAlternatives { get; init; }
+
+    /// <summary>The deployments of the baseline. Unless the user selects one, those that may be production stay analyzed.</summary>
+    public IReadOnlyList<BaselineTarget> BaselineTargets { get; init; } = [];
+
+    /// <summary>The IDs of the deployments to analyze in addition to the selected ones.</summary>
+    internal ImmutableArray<string> AlternativeTargetIds { get; init; } = [];
+
     /// <summary>The remarks about inputs that were applied before linking.</summary>
     public ImmutableArray<SettingRemark> Remarks { get; init; } = [];
 

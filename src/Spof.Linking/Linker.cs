@@ -8,8 +8,18 @@ public static class Linker
 {
     /// <summary>Links a repository as a complete system.</summary>
     /// <exception cref="SettingsException">A name in <c>spof.yml</c> matches several components of one deployment.</exception>
-    public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options) =>
-        LinkTargets(code, manifests, options).System;
+    public static SystemModel Link(CodeModel code, ManifestModel manifests, LinkOptions options)
+    {
+        var system = LinkTargets(code, manifests, options).System;
+        ImmutableArray<string> alternatives = [.. SelectAlternatives(system, options)];
+        return alternatives.IsEmpty
+            ? system
+            : LinkTargets(code, manifests, options with { AlternativeTargetIds = alternatives }).System with
+            {
+                ProductionCandidates = system.ProductionCandidates,
+                AlternativeTargetIds = alternatives,
+            };
+    }
 
     /// <summary>Links a repository as one part of a larger system.</summary>
     /// <inheritdoc cref="Link"/>
@@ -22,6 +32,23 @@ public static class Linker
             options.Environment ?? options.Settings.Environment,
             targetLinker.ImagesByProject
         );
+    }
+
+    private static IEnumerable<string> SelectAlternatives(SystemModel system, LinkOptions options)
+    {
+        if (options.IncludesAlternatives)
+        {
+            return system.SkippedCandidateIds;
+        }
+
+        // A harmful change can also make an alternative look less like production.
+        var isSelectedByUser = options.AnalyzedTarget is not null || !options.Settings.Targets.IsEmpty;
+        return options
+            .BaselineTargets.Where(t =>
+                t.IsAlternative ? !isSelectedByUser : t.IsAnalyzed && system.SkippedCandidateIds.Contains(t.Id)
+            )
+            .Select(t => t.Id)
+            .Except(system.AnalyzedTargets.Select(t => t.Id));
     }
 
     private static (SystemModel System, TargetLinker Targets) LinkTargets(

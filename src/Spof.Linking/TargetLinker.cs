@@ -93,6 +93,14 @@ internal sealed class TargetLinker(
         }
 
         LinkClientsWithoutAddress(graph, linker);
+        foreach (var workload in declaration.Workloads)
+        {
+            foreach (var program in deployed[workload.Id])
+            {
+                ProbeEdges.AddProbeEdges(graph, graph.FindComponent(workload.Id)!, program.Container);
+            }
+        }
+
         new DestinationEdges(graph, clusters).AddDestinationEdges(GetUnreplicatedDestinationFindings(graph));
         RouteEdges.AddRouteEdges(graph, linker);
         RedirectAddresses.RemoveRedirectEdges(graph, code);
@@ -319,7 +327,6 @@ internal sealed class TargetLinker(
                 usedKeys.UnionWith(
                     codeEdges.AddCodeEdges(component, workload.Scope, deployedProject, projectAndReferences, configuration)
                 );
-                ProbeEdges.AddProbeEdges(graph, component, container);
                 var isAwaited = container.HealthCheck is not null && ProbeDefects.IsAwaited(workload, graph.Declaration);
                 var probeDefects = ProbeDefects.FindAll(
                     workload,

@@ -52,6 +52,7 @@ public static class ManifestReader
         {
             ConfiguredDeployments = options.ConfiguredDeployments,
             Models = DeploymentModels.Read(files, options.Catalogs),
+            StoredIds = options.StoredIds,
             Sources = options.Sources,
             Cancellation = cancellation,
         };
@@ -104,7 +105,8 @@ public static class ManifestReader
             .ToHashSet(StringComparer.Ordinal);
         UnsupportedFormatReporter.AddGaps(unread, scanContext, manifestFolders);
         scanContext.AddGaps(Pipelines.ReleaseDetector.FindReleases(scanContext.Pipelines));
-        return new GapContentHasher(files, options.Environment).AddHashes(scanContext.ToModel()) with
+        var model = new UnreadReleases(scanContext).Mark(scanContext.ToModel());
+        return new GapContentHasher(files, options.Environment).AddHashes(model) with
         {
             UnusedArguments = [.. unused],
             ImageBuilds = [.. images],

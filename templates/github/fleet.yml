@@ -26,7 +26,7 @@ jobs:
         run: |
           dotnet tool restore
           dotnet spof fleet scan --repos repos.txt --work work --shard "$SHARD"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: shard-${{ matrix.shard }}
           path: work
@@ -42,10 +42,10 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.x }
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with: { pattern: shard-*, path: work, merge-multiple: true }
       - run: |
           dotnet tool restore
           dotnet spof merge work -o spof-report/org.json -o spof-report/org.html -o text=- --fail-on none
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with: { name: spof-report, path: spof-report, overwrite: true }

@@ -2,7 +2,18 @@
 # The scan step of action.yml. It always succeeds, so the reports are uploaded. The last step of the action returns the exit code.
 set -euo pipefail
 
-read -ra tool <<<"${TOOL_COMMAND:-dotnet tool exec --yes SpofAnalyzers.Tool@$TOOL_VERSION --}"
+# The installation runs outside the checkout, whose global.json may select an older SDK. The feeds of the checkout come last.
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+install_spof() { (cd "$work" && dotnet tool install SpofAnalyzers.Tool --version "$TOOL_VERSION" --tool-path . --ignore-failed-sources "$@"); }
+if [ -n "${TOOL_COMMAND:-}" ]; then
+  read -ra tool <<<"$TOOL_COMMAND"
+else
+  tool=("$work/spof")
+  install_spof || install_spof --configfile "$(find "$PWD" -maxdepth 1 -iname nuget.config)" || true
+fi
+
+scanned=${SCANNED//%24/\$}
 read -ra options <<<"--sarif-titles finding ${MORE_OPTIONS:-}"
 
 # A step cannot see the permissions of its job, so these checks only find the usual signs of a token that can write.
@@ -38,10 +49,10 @@ esac
 mkdir -p "$REPORTS"
 rm -f "$REPORTS/spof.json"
 code=0
-"${tool[@]}" scan "$SCANNED" "${options[@]}" -o github=- -o "$REPORTS/spof.sarif" -o "$REPORTS/spof.html" -o "$REPORTS/spof.json" \
+"${tool[@]}" scan "${scanned//%25/%}" "${options[@]}" -o github=- -o "$REPORTS/spof.sarif" -o "$REPORTS/spof.html" -o "$REPORTS/spof.json" \
   -o "$REPORTS/summary.md" -o "comment=$REPORTS/comment.md" || code=$?
 
-# Without a result file, the scan did not run. The exit code cannot show that, because a failed installation also exits with 1.
+# Without a result file, the scan did not run. The exit code cannot show that, because another command may also exit with 1.
 if [ ! -f "$REPORTS/spof.json" ]; then
   echo "exit-code=2" >>"$GITHUB_OUTPUT"
   exit 0

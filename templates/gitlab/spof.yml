@@ -1,17 +1,22 @@
-# A job for GitLab CI. It requires the tool manifest from 'spof init'. Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK.
+# A job for GitLab CI. Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK and Bash.
 spof:
   image: $DOTNET_SDK_IMAGE
+  # This stage always exists, and GitLab starts no pipeline for it alone. So the job only joins the pipelines that you have.
+  stage: .post
+  needs: []
   variables:
+    # Write %24 for a dollar sign, and %25 for a percent sign.
     SCANNED: "."
-    # The restore runs the repository's MSBuild code, as a user that cannot read the job's token. Set this to "false" to skip it.
-    RESTORE_PACKAGES: "true"
+    # The restore runs the repository's MSBuild code, as a user that cannot read the job's token.
+    RESTORE_PACKAGES: "false"
+    TOOL_VERSION: 0.1.0
     GIT_DEPTH: "0"
-    SCAN_CACHE_KEY: spof-merge-request-$CI_MERGE_REQUEST_IID
+    SCAN_CACHE_KEY: spof-change-$CI_COMMIT_REF_SLUG
   rules:
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
       variables:
         SCAN_CACHE_KEY: spof-default-branch
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event" || $CI_COMMIT_BRANCH
   # Keep "Use separate caches for protected branches" turned on, because a merge request can change these keys.
   cache:
     key: $SCAN_CACHE_KEY
@@ -19,8 +24,19 @@ spof:
     paths: [.spof-cache.tar]
     when: always
   script:
+    # A branch pipeline does not know its merge request, so it compares with the default branch.
+    - |
+      base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
+      if [ -n "$base" ]; then
+        git cat-file -e "$base^{commit}" 2>/dev/null || git fetch --quiet --no-tags --depth=1 origin "$base"
+      elif [ "$CI_COMMIT_BRANCH" != "$CI_DEFAULT_BRANCH" ]; then
+        if [ -f .git/shallow ]; then git fetch --quiet --no-tags --unshallow origin; fi
+        git fetch --quiet --no-tags origin "refs/heads/$CI_DEFAULT_BRANCH"
+        base=$(git merge-base FETCH_HEAD "$CI_COMMIT_SHA")
+      fi
     - |
       work=$(mktemp -d)
+      copy=$PWD
       restore=
       run() { "$@"; }
       user=61000
@@ -49,14 +65,21 @@ spof:
       elif [ "$RESTORE_PACKAGES" = true ]; then
         echo "spof does not restore, because MSBuild could read the job's token. Use an image that has setpriv and runs as root."
       fi
-    - run dotnet tool restore
+    # The installation runs outside the checkout, whose global.json may select an older SDK. The feeds of the checkout come last.
+    - |
+      install_spof() {
+        run sh -c 'cd "$0" && exec "$@"' "$work" \
+          dotnet tool install SpofAnalyzers.Tool --version "$TOOL_VERSION" --tool-path tool --ignore-failed-sources "$@"
+      }
+      install_spof || install_spof --configfile "$(find "$copy" -maxdepth 1 -iname nuget.config)"
     # GitLab caches only files in the checkout, and spof uses only a cache outside it. A committed archive is not trusted.
     - export SPOF_CACHE="$work/cache"
     - run mkdir -m 700 "$SPOF_CACHE"
     - if [ -n "$(git ls-files --others .spof-cache.tar)" ]; then run tar -xf .spof-cache.tar -C "$SPOF_CACHE" || true; fi
+    - scanned=${SCANNED//%24/\$}
     - code=0
     - >-
-      run dotnet spof scan "$SCANNED" $restore ${CI_MERGE_REQUEST_DIFF_BASE_SHA:+"--since=git:${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}"}
+      run "$work/tool/spof" scan "${scanned//%25/%}" $restore ${base:+"--since=git:$base"}
       -o "gitlab=$work/code-quality.json" -o "junit=$work/junit.xml" -o "$work/spof.html" || code=$?
     - rm -rf .spof-cache.tar spof-report
     - mkdir spof-report

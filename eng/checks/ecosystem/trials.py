@@ -51,12 +51,16 @@ class SystemCopy:
 
     def run(self, *arguments):
         """Returns the stdout of a command. Raises CheckError if it fails."""
+        return self.run_with_exit_code(*arguments)[1]
+
+    def run_with_exit_code(self, *arguments):
+        """Returns the exit code and the stdout of a command. Raises CheckError if it has no result."""
         with tempfile.TemporaryFile("w+", encoding="utf-8") as stdout:
             completion = run_process([self._executable, *arguments, "--nologo"], self.root, self._timeout, self._environment, stdout)
             if completion.exit_code not in OUTCOMES_BY_EXIT_CODE:
                 raise CheckError(f"{self.root.name}: {completion.describe_failure()}")
             stdout.seek(0)
-            return stdout.read()
+            return completion.exit_code, stdout.read()
 
     def scan(self, includes_routes=True):
         screen = self.run("scan", "--root", ".", "--verbosity", "detailed", "--color", "never", "--output", self.result)

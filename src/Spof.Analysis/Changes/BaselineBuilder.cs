@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Changes;
@@ -15,7 +16,7 @@ public static class BaselineBuilder
             t => t.EntryPoints,
             (t, e) => new BaselineEntryPoint(t.Id, e.Id, e.Name, e.Routes)
         );
-        var manifestTargets = system.Targets.Where(t => t.Kind.HasManifests).Select(DescribeTarget);
+        var manifestTargets = system.Targets.Where(t => t.Kind.HasManifests).Select(t => DescribeTarget(t, system));
         var components = targets.SelectMany(t => t.Components).Select(c => c.Facts);
         var unresolvedAddresses = targets.SelectMany(t => t.UnresolvedAddresses).Select(a => a.Facts);
         var pathsWithErrors = system
@@ -61,6 +62,7 @@ public static class BaselineBuilder
             .System.AnalyzedTargets.SelectMany(t => t.Components, (t, c) => (Key: ((string?)t.Id, c.Id), c.Instances.Min))
             .DistinctBy(c => c.Key)
             .ToDictionary();
+        var writers = assessment.System.Projects.SelectMany(p => p.State).ToLookup(state => state.Id, state => state.Writer);
         return assessment
             .AnalyzedFindings.Where(f => f.Rule.Subject != RuleSubject.Change)
             .Select(CreateBaselineFinding)
@@ -87,7 +89,7 @@ public static class BaselineBuilder
             )
             {
                 DependencyCount = int.TryParse(checkedDependencies, out var count) ? count : containerCount,
-                Client = IdentifyClient(finding),
+                Client = IdentifyClient(finding) ?? IdentifyCode(finding, writers[finding.NodeId]),
             };
         }
     }
@@ -102,8 +104,23 @@ public static class BaselineBuilder
         return properties.ClientName is not null && properties.ProjectId is { } project ? $"{project} {destination}" : null;
     }
 
-    private static BaselineTarget DescribeTarget(DeploymentTarget target) =>
+    /// <summary>Identifies a code finding without its class: by the route that writes its state, or else by its line.</summary>
+    private static string? IdentifyCode(Finding finding, IEnumerable<string?> writers)
+    {
+        if (finding is not { TargetId: null, PrimaryEvidence.Text: { } line, NodeName: [_, ..] name })
+        {
+            return null;
+        }
+
+        var purpose = writers.Min(StringComparer.Ordinal) ?? line.Replace(name, "", StringComparison.Ordinal);
+        return Fingerprints.Compute(finding.RuleId, purpose, "");
+    }
+
+    private static BaselineTarget DescribeTarget(DeploymentTarget target, SystemModel system) =>
         target.Role == TargetRole.Analyzed
             ? new(target.Id, IsAnalyzed: true, [.. target.Unknowns.Select(u => u.What).Distinct()])
+            {
+                IsAlternative = system.AlternativeTargetIds.Contains(target.Id),
+            }
             : new(target.Id, IsAnalyzed: false, []);
 }

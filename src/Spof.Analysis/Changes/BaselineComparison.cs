@@ -49,7 +49,7 @@ public sealed class BaselineComparison
         var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => f.Rule.Subject == RuleSubject.Change) };
         return new BaselineComparison(
             withoutChangeFindings,
-            ComponentStateMigration.Migrate(before, withoutChangeFindings)
+            ComponentStateMigration.Migrate(before.RemoveAlternativesOutside(now.System), withoutChangeFindings)
         ).CompareWithBaseline(applySettings ?? (assessment => assessment));
     }
 
@@ -282,7 +282,7 @@ public sealed class BaselineComparison
 
     /// <summary>
     /// Maps the fingerprint of each current finding to its baseline finding. Fingerprints change when a folder, namespace or
-    /// client is renamed, so the remaining findings are matched by rule and name or destination when that is unambiguous.
+    /// class is renamed, so the remaining findings are matched by rule and name or purpose when that is unambiguous.
     /// </summary>
     private Dictionary<string, BaselineFinding> MatchBaselineFindings()
     {
@@ -310,7 +310,8 @@ public sealed class BaselineComparison
             var pairs = currentGroup.OrderBy(f => f.Level).Zip(baselineGroup.OrderBy(f => f.Level));
             foreach (var (current, baseline) in pairs)
             {
-                var isRenamed = (current.TargetId, current.NodeId) != (baseline.TargetId, baseline.NodeId);
+                var isRenamed =
+                    current.TargetId is null || (current.TargetId, current.NodeId) != (baseline.TargetId, baseline.NodeId);
                 if (isRenamed)
                 {
                     baselineByFingerprint.Add(current.Fingerprint, baseline);
@@ -318,7 +319,6 @@ public sealed class BaselineComparison
             }
         }
 
-        MatchRenamedCode(baselineByFingerprint);
         return baselineByFingerprint;
 
         (string, string?, FailureClass?, string?) GetFallbackMatchKey(BaselineFinding finding)
@@ -333,32 +333,6 @@ public sealed class BaselineComparison
                 target
             );
         }
-    }
-
-    /// <summary>Matches the remaining findings about classes by their rule, unless there are more of them than before.</summary>
-    private void MatchRenamedCode(Dictionary<string, BaselineFinding> baselineByFingerprint)
-    {
-        var gone = _baseline.Findings.Except(baselineByFingerprint.Values).Where(IsAboutCode).ToLookup(GetKey);
-        var added = _currentFindingsByFingerprint.Values.Where(f =>
-            !baselineByFingerprint.ContainsKey(f.Fingerprint) && IsAboutCode(f)
-        );
-        foreach (var group in added.ToLookup(GetKey).Where(group => group.Count() <= gone[group.Key].Count()))
-        {
-            foreach (
-                var (current, earlier) in group
-                    .OrderByDescending(f => f.Level)
-                    .Zip(gone[group.Key].OrderByDescending(f => f.Level))
-            )
-            {
-                baselineByFingerprint.Add(current.Fingerprint, earlier);
-            }
-        }
-
-        // A client has its destination, and a host its name, as an identity that a rename keeps.
-        static bool IsAboutCode(BaselineFinding finding) => finding is { TargetId: null, Client: null };
-
-        static (string, string?) GetKey(BaselineFinding finding) =>
-            (finding.RuleId, new NodeId(finding.NodeId).IsHost ? finding.NodeId : null);
     }
 
     private FindingChange? DescribeFindingChange(Finding now, BaselineFinding? before)

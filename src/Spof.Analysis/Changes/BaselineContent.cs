@@ -10,6 +10,19 @@ internal static class BaselineContent
 
         /// <summary>True if it records deployments, components, unresolved addresses and unread inputs.</summary>
         public bool HasComponents => baseline.HasDetails || !baseline.Components.IsEmpty;
+
+        /// <summary>Removes the alternative deployments that a system does not analyze, for example after the user has ruled them out.</summary>
+        public Baseline RemoveAlternativesOutside(SystemModel system)
+        {
+            var ids = baseline.AlternativeTargetIds.Except(system.AnalyzedTargets.Select(t => t.Id)).ToHashSet<string?>();
+            return baseline with
+            {
+                Findings = baseline.Findings.RemoveAll(finding => ids.Contains(finding.TargetId)),
+                EntryPoints = baseline.EntryPoints.RemoveAll(entryPoint => ids.Contains(entryPoint.TargetId)),
+                Components = baseline.Components.RemoveAll(component => ids.Contains(component.TargetId)),
+                Targets = [.. baseline.Targets.Select(t => ids.Contains(t.Id) ? new(t.Id, IsAnalyzed: false, []) : t)],
+            };
+        }
     }
 
     /// <summary>Names the changes that a system may contain, and that a comparison with the baseline cannot find.</summary>

@@ -22,11 +22,23 @@ public static class ReducedComparison
             .ExceptBy(decided, change => change.Now!.Fingerprint)
             .ToList();
         ImmutableArray<FindingChange> changes = [.. inPackages, .. mapped];
-        var newOrWorseFingerprints = changes
+        var newOrWorse = changes
             .Where(change => change.Kind <= FindingChangeKind.Worse || change.Before is null)
-            .Select(change => change.Now!.Fingerprint)
-            .ToHashSet(StringComparer.Ordinal);
-        var markedFindings = full.Findings.Select(f => f with { IsInBaseline = IsCoveredByBaseline(f) });
+            .Select(change => change.Now!)
+            .DistinctBy(finding => finding.Fingerprint)
+            .ToDictionary(finding => finding.Fingerprint, StringComparer.Ordinal);
+        var markedFindings = full.Findings.Select(f =>
+            newOrWorse.TryGetValue(f.Fingerprint, out var changed)
+                ? changed with
+                {
+                    Level = PremisePolicy.GetLevelOfChange(changed),
+                    IsInBaseline = false,
+                }
+                : f with
+                {
+                    IsInBaseline = IsCoveredByBaseline(f),
+                }
+        );
         var newGapIds = CoverageGap
             .FindAll(reduced)
             .ExceptBy(reduced.Changes!.KnownGaps, gap => gap.Reason)
@@ -55,9 +67,7 @@ public static class ReducedComparison
         };
 
         bool IsCoveredByBaseline(Finding finding) =>
-            finding.TargetRole == TargetRole.Analyzed
-            && !newOrWorseFingerprints.Contains(finding.Fingerprint)
-            && (finding.Acceptance is null || finding.IsAccepted);
+            finding.TargetRole == TargetRole.Analyzed && (finding.Acceptance is null || finding.IsAccepted);
     }
 
     /// <summary>Returns false if a limit or an internal error ended a part of only the reduced scan.</summary>
@@ -88,7 +98,8 @@ public static class ReducedComparison
             }
 
             var match = byFingerprint[now.Fingerprint].Concat(byLine[GetLineKey(now)]).FirstOrDefault();
-            return match is null ? null : change with { Now = match };
+            var isRaised = change.Kind <= FindingChangeKind.Worse && now.Level > match?.Level;
+            return match is null ? null : change with { Now = isRaised ? SeverityPolicy.ApplyChange(match) : match };
         }
 
         static (string, string?, string?) GetLineKey(Finding finding) =>

@@ -26,7 +26,8 @@ internal sealed class ProductionAlternatives(SystemModel system)
         }
 
         var editions = system
-            .Targets.Where(t => t is { Role: TargetRole.Development, IsDevelopmentSetup: false })
+            .Targets.Where(t => t.Role == TargetRole.Development || IsAlternative(t.Id) || IsAlternative(own.TargetId))
+            .Where(t => !t.IsDevelopmentSetup)
             .IntersectBy(LikelyIds, t => t.Id);
         return own.IsUnlikely
             || (finding.Class == FailureClass.Instance && FindDifferences(finding.NodeName).Any(other => other.Instances.Min > 1))
@@ -38,6 +39,8 @@ internal sealed class ProductionAlternatives(SystemModel system)
     /// <summary>Returns the name of a variant that may be production, and that runs one instance of a workload; or null.</summary>
     public string? FindVariantWithOneInstance(string workload) =>
         FindDifferences(workload).Where(other => other.Instances.Min == 1).Select(other => other.Name).FirstOrDefault();
+
+    private bool IsAlternative(string targetId) => system.AlternativeTargetIds.Contains(targetId);
 
     private IEnumerable<(string Name, Count Instances)> FindDifferences(string workload) =>
         from variant in system.Variants.IntersectBy(LikelyIds, variant => variant.Id)

@@ -8,8 +8,6 @@ internal static class SeverityPolicy
     /// <summary>The least critical tier whose outage is an error.</summary>
     public const int MaxCriticalTier = 1;
 
-    private const string SettingsReason = "under 'rules' in spof.yml";
-
     /// <summary>
     /// Returns the level of a system finding. The effect sets it; certainty, criticality and mitigations can only lower it.
     /// </summary>
@@ -67,20 +65,22 @@ internal static class SeverityPolicy
     /// <summary>Applies the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
     public static Finding ApplySettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
         FindSetting(finding.RuleId, rules) is { } rule
-            ? SetLevel(finding, rule.Level, $"set for {rule.Pattern} {SettingsReason}")
+            ? SetLevel(finding, rule.Level, $"set for {rule.Pattern} under 'rules' in spof.yml") with
+            {
+                Properties = finding.Properties.SetItem(CodeFinding.ConfiguredSeverityProperty, "true"),
+            }
             : finding;
 
     /// <summary>Makes a warning an error if a change has added it, and it does harm in normal operation. A severity of the user stays.</summary>
     public static Finding ApplyChange(Finding finding)
     {
         var isHarmful = finding.Rule.IsHarmful || (finding.Rule.IsAboutInstances && !finding.Properties.WorksOnEachInstance);
-        var isConfigured =
-            finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty)
-            || finding.LevelReasons.Any(reason => reason.EndsWith(SettingsReason, StringComparison.Ordinal));
-        return
-            finding is { Level: FindingLevel.Warning, Acceptance: null, Basis: < PremiseBasis.Guessed }
-            && isHarmful
-            && !isConfigured
+        var isConfigured = finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty);
+
+        // A comparison guards every deployment that may be production, so that guess does not count.
+        var guesses = finding.Premises.Where(premise => premise.IsOpen).Select(premise => premise.Kind).Distinct();
+        var isCertain = finding.Basis < PremiseBasis.Guessed || guesses.SequenceEqual([PremiseKind.Production]);
+        return finding is { Level: FindingLevel.Warning, Acceptance: null } && isHarmful && isCertain && !isConfigured
             ? SetLevel(finding, FindingLevel.Error, "the change adds it, and it does harm while nothing is down")
             : finding;
     }

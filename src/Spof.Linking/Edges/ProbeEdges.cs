@@ -19,7 +19,7 @@ internal static class ProbeEdges
         "Requests that need the dependency then reach the instances and must fail fast."
     );
 
-    /// <summary>Adds the edges for a container's probes. Must be called after the edges found in code are added.</summary>
+    /// <summary>Adds the edges for a container's probes. Call it after all clients are linked, also those without an address.</summary>
     public static void AddProbeEdges(TargetGraph graph, Component component, ContainerDeclaration container)
     {
         if (graph.GetProgram(component) is not { } program)

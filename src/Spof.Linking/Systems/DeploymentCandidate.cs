@@ -142,6 +142,13 @@ internal sealed class DeploymentCandidate
     /// <summary>True for a Compose project that runs its programs in Development. Another repository may deploy them.</summary>
     public bool IsDevelopmentCompose => Target.Kind.IsSingleHost && HasProductionProjects && IsInDevelopment;
 
+    /// <summary>True for a Compose project that restarts its services, and that nothing marks as another environment.</summary>
+    public bool IsComposeForServers =>
+        Target.Kind.IsSingleHost
+        && !IsInDevelopment
+        && !IsNamedAfterOtherEnvironment
+        && Target.Workloads.Any(w => _serviceNames.Contains(w.Name) && w.Repair != SelfHealingPolicy.None);
+
     /// <summary>True if the target runs no known code from the repository and consists mostly of third-party images.</summary>
     public bool IsMostlyOffTheShelf { get; }
 
@@ -200,12 +207,26 @@ internal sealed class DeploymentCandidate
     }
 
     /// <summary>
-    /// For a deployment that runs locally, returns the format (such as Helm) of files that could not be read but probably deploy
-    /// the same programs to production, or null. Formats such as Terraform may only create the machine that runs Compose, so
-    /// they count only if the services are marked as Development.
+    /// Returns the format (such as Helm) of files that could not be read but probably deploy production instead, or null.
+    /// Formats such as Terraform may only create the machine that runs Compose, so they count only if the services are marked as
+    /// Development.
     /// </summary>
     public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps)
     {
+        var isGuessed =
+            Target.SelectionBasis == PremiseBasis.Guessed
+            && !(
+                Target.IsNamedByPipeline || PrimaryDeployments.IsInUse(this) || IsNamedAfterEnvironment || IsTaggedForEnvironment
+            );
+        if (
+            isGuessed
+            && (!Target.IsCloud || HasProductionProjects)
+            && gaps.FirstOrDefault(g => g.IsDeployedByPipeline) is { } unread
+        )
+        {
+            return unread.Deploys;
+        }
+
         if (!IsLocal || !HasProductionProjects || IsNamedAfterEnvironment)
         {
             return null;

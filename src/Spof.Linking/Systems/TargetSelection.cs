@@ -26,7 +26,10 @@ internal sealed class TargetSelection
         Stated = new StatedTargets(manifests.Targets, options);
         DeploymentCandidate[] deployments =
         [
-            .. manifests.Targets.Where(t => !t.Workloads.IsEmpty && (!t.IsVariant || Stated.Contains(t))).Select(_describe),
+            .. manifests
+                .Targets.Where(t => !t.Workloads.IsEmpty)
+                .Where(t => !t.IsVariant || Stated.Contains(t) || options.AlternativeTargetIds.Contains(t.Id))
+                .Select(_describe),
         ];
         var projects = code
             .Projects.Where(p => p.Kind is not (ProjectKind.Test or ProjectKind.Tool or ProjectKind.AppHost))
@@ -41,7 +44,7 @@ internal sealed class TargetSelection
                 .Select(f => f.Target.Id),
         ];
         var candidates = deployments
-            .Where(f => f.Target.OtherEnvironment is null && !IsSupportOnly(f, projects))
+            .Where(f => f.Target is { OtherEnvironment: null, IsVariant: false } && !IsSupportOnly(f, projects))
             .Where(f => !DeveloperTargetIds.Contains(f.Target.Id))
             .ToArray();
         _analyzedPurpose = projects
@@ -74,6 +77,7 @@ internal sealed class TargetSelection
             );
         }
 
+        analyzed = [.. analyzed.Union(deployments.Where(f => options.AlternativeTargetIds.Contains(f.Target.Id)))];
         AnalyzedDeployments = [.. analyzed];
         OtherEditions =
         [
@@ -159,7 +163,9 @@ internal sealed class TargetSelection
     /// <param name="hasProduction">True if an analyzed deployment is taken for production.</param>
     public ImmutableArray<ProductionCandidate>? FindProductionCandidates(bool hasProduction)
     {
-        var others = OtherEditions.Where(t => !t.Kind.RunsLocally || AnalyzedDeployments.All(f => f.IsLocal)).ToList();
+        var others = OtherEditions
+            .Where(t => !t.Kind.RunsLocally || AnalyzedDeployments.All(f => f.IsLocal) || IsComposeForServers(t))
+            .ToList();
         var isConfirmed = AnalyzedDeployments.All(f =>
             f.IsNamedAfterEnvironment
             || f.IsTaggedForEnvironment
@@ -179,6 +185,9 @@ internal sealed class TargetSelection
             .. AnalyzedDeployments.Select(f => CreateCandidate(f.Target, f.IsNamedAfterOtherEnvironment)),
             .. others.Select(t => CreateCandidate(t, IsUnlikely(_describe(t)))),
         ];
+
+        bool IsComposeForServers(TargetDeclaration target) =>
+            !DeveloperTargetIds.Contains(target.Id) && _describe(target).IsComposeForServers;
 
         bool IsUnlikely(DeploymentCandidate other) =>
             other.IsNamedAfterOtherEnvironment

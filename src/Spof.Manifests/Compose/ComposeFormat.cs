@@ -53,7 +53,7 @@ internal sealed class ComposeFormat(IReadOnlyList<IProxyConfigParser> proxies) :
         var startCommands = DeployedComposeFiles.Find(scanContext);
         var deployedFiles = startCommands.Select(commands => commands.Key).ToHashSet(StringComparer.Ordinal);
         var groups = new ComposeFileGrouper(scanContext, deployedFiles).CreateGroups(usableFiles);
-        foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, scanContext.SystemName))
+        foreach (var (group, name) in ComposeProjectNamer.AssignNames(groups, scanContext.SystemName, scanContext.StoredIds))
         {
             scanContext.RunIsolated(new(group.Files[0], 1), "reading a Compose project", () =>
                 scanContext.AddTarget(

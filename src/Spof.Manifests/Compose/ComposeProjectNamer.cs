@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Spof.Manifests.Containers;
 using Spof.Manifests.EnvFiles;
 
@@ -5,15 +6,17 @@ namespace Spof.Manifests.Compose;
 
 /// <summary>
 /// Assigns unique names to Compose projects. A name comes from <c>name:</c>, or else from the folder relative to the root, or
-/// else from the system name. A variant appends <c>@variant</c>.
+/// else from the name of the checkout. A variant appends <c>@variant</c>.
 /// </summary>
-internal static class ComposeProjectNamer
+internal static partial class ComposeProjectNamer
 {
     public static IEnumerable<(ComposeGroup Group, string Name)> AssignNames(
         IReadOnlyList<ComposeGroup> groups,
-        string systemName
+        string checkoutName,
+        IEnumerable<string> storedIds
     )
     {
+        var systemName = FindStoredName(groups, checkoutName, storedIds) ?? checkoutName;
         var taken = new HashSet<string>(StringComparer.Ordinal);
         foreach (var group in groups)
         {
@@ -29,6 +32,24 @@ internal static class ComposeProjectNamer
             yield return (group, ReserveUniqueName(name, taken));
         }
     }
+
+    /// <summary>
+    /// Returns the name by which stored IDs refer to the project in the root. They may come from a checkout with another name,
+    /// and keep matching if the project keeps that name.
+    /// </summary>
+    private static string? FindStoredName(
+        IReadOnlyList<ComposeGroup> groups,
+        string checkoutName,
+        IEnumerable<string> storedIds
+    ) =>
+        storedIds
+            .Select(id => GetProjectNameRegex().Match(id).Groups[1].Value)
+            .Except(["", ".", .. groups.Select(group => GetDeclaredName(group) ?? group.Folder.Split('/')[0])])
+            .OrderByDescending(name => name == checkoutName)
+            .FirstOrDefault();
+
+    [GeneratedRegex("^(?:compose:|domain:host/)([^/@~*]+)(?:$|[/@])")]
+    private static partial Regex GetProjectNameRegex();
 
     private static string ReserveUniqueName(string name, HashSet<string> taken)
     {

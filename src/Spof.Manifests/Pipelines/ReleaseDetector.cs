@@ -66,6 +66,10 @@ internal static class ReleaseDetector
         return releases.Any() ? releases.DistinctBy(gap => gap.At.Path) : FindProductionJobs(pipelines).Take(1);
     }
 
+    /// <summary>Returns true if a step deploys with the tool of a format, such as "Pulumi".</summary>
+    public static bool DeploysFormat(PipelineStep step, string format) =>
+        FindEffect(step)?.EndsWith($" {format}", StringComparison.Ordinal) == true;
+
     /// <summary>Finds the jobs that declare the production environment, unless one may start containers there itself.</summary>
     private static IEnumerable<Gap> FindProductionJobs(PipelineIndex pipelines)
     {

@@ -14,6 +14,11 @@ public sealed record ManifestReaderOptions
     /// <summary>Gets the name for unnamed projects at the root. If null, the name of the root folder is used.</summary>
     public string? SystemName { get; init; }
 
+    /// <summary>
+    /// Gets the IDs of deployments and components in the user's files. They can contain the folder name of another checkout.
+    /// </summary>
+    public ImmutableArray<string> StoredIds { get; init; } = [];
+
     /// <summary>Gets the path patterns of the files to read. If empty, all files are read.</summary>
     public ImmutableArray<string> Include { get; init; } = [];
 

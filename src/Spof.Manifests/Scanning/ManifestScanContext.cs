@@ -17,6 +17,9 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
     /// <summary>Gets the name of the system, which is the default name for unnamed projects.</summary>
     public string SystemName { get; } = systemName;
 
+    /// <inheritdoc cref="ManifestReaderOptions.StoredIds"/>
+    public ImmutableArray<string> StoredIds { get; init; } = [];
+
     /// <summary>Gets the deployments that the user configured.</summary>
     public DeploymentSettings ConfiguredDeployments { get; init; } = new();
 

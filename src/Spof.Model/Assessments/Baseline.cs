@@ -42,6 +42,10 @@ public sealed record Baseline(
     /// <summary>The same state as a scan without any package sees it; null if it was not recorded.</summary>
     public Baseline? WithoutPackages { get; init; }
 
+    /// <summary>The IDs of the deployments that it records only because they may be production.</summary>
+    [System.Text.Json.Serialization.JsonIgnore]
+    public IEnumerable<string> AlternativeTargetIds => Targets.Where(t => t.IsAlternative).Select(t => t.Id);
+
     /// <summary>The result that the baseline was created from; null if it was read from a baseline file.</summary>
     public Assessment? Source { get; init; }
 }
@@ -52,7 +56,11 @@ public sealed record Baseline(
 /// <param name="Unknowns">
 /// The subjects of its <see cref="DeploymentTarget.Unknowns"/>, such as the id of a Service without pods.
 /// </param>
-public sealed record BaselineTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns);
+public sealed record BaselineTarget(string Id, bool IsAnalyzed, ImmutableArray<string> Unknowns)
+{
+    /// <summary>True if it is one of the <see cref="SystemModel.AlternativeTargetIds"/>.</summary>
+    public bool IsAlternative { get; init; }
+}
 
 /// <summary>Specifies how much the important entry points (criticality tiers 0 to 2) depend on a component.</summary>
 public enum ComponentUsage
@@ -179,7 +187,7 @@ public sealed record BaselineFinding(
     /// <summary>The number of stores in the component's memory, if a stored file has no finding for each of them; otherwise null.</summary>
     public int? StateCount { get; init; }
 
-    /// <summary>For a code finding about a client, its project and destination, which a rename keeps; otherwise null.</summary>
+    /// <summary>For a code finding, what a rename keeps: the project and destination of a client, or a hash; otherwise null.</summary>
     public string? Client { get; init; }
 }
 

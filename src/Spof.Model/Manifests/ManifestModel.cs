@@ -72,6 +72,9 @@ public sealed record TargetDeclaration
     /// <summary>True for a Compose project that a pipeline starts in the scanned environment.</summary>
     public bool IsStartedByPipeline { get; init; }
 
+    /// <summary>True if a pipeline names one of its files or their folder. It is set only beside a <see cref="Gap.IsDeployedByPipeline"/>.</summary>
+    public bool IsNamedByPipeline { get; init; }
+
     /// <summary>How its values files and overlays were selected: by the user, by a pipeline or controller, or from their names.</summary>
     public PremiseBasis SelectionBasis { get; init; } = PremiseBasis.Guessed;
 

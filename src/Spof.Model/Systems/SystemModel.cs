@@ -25,6 +25,17 @@ public sealed record SystemModel
     /// <summary>The deployments that may be production; null if the files or the user show which one is.</summary>
     public ImmutableArray<ProductionCandidate>? ProductionCandidates { get; init; }
 
+    /// <summary>
+    /// The analyzed deployments that only a comparison includes, because they may be production as well. Results do not store it.
+    /// </summary>
+    [JsonIgnore]
+    public ImmutableArray<string> AlternativeTargetIds { get; init; } = [];
+
+    /// <summary>The IDs of the deployments that are not analyzed, but are likely enough to be production.</summary>
+    [JsonIgnore]
+    public IEnumerable<string> SkippedCandidateIds =>
+        (ProductionCandidates ?? []).Where(c => !c.IsUnlikely).Select(c => c.TargetId).Except(AnalyzedTargets.Select(t => t.Id));
+
     /// <summary>The repositories of a merged system, ordered by name; empty for a scan of one repository.</summary>
     public ImmutableArray<SourceRepository> Repositories { get; init; } = [];
 

@@ -126,7 +126,7 @@ internal static class ChangeText
 
         if (assessment.Changes?.RelaxedSettings is [_, ..] relaxed)
         {
-            yield return $"This change relaxes the gate in spof.yml: {string.Join("; ", relaxed)}.";
+            yield return $"Once merged, this change relaxes the gate in spof.yml: {string.Join("; ", relaxed)}.";
         }
 
         if (assessment.Changes?.UnreadEdits is [_, ..] paths)

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using static Spof.Reporting.SarifText;
 
 namespace Spof.Reporting;
@@ -7,7 +8,7 @@ namespace Spof.Reporting;
 /// Writes the findings as SARIF 2.1.0 for GitHub code scanning. Accepted findings are left out, because code scanning would
 /// show them as open alerts.
 /// </summary>
-public sealed class SarifReport
+public sealed partial class SarifReport
 {
     private readonly Utf8JsonWriter _json;
     private readonly Assessment _assessment;
@@ -42,7 +43,8 @@ public sealed class SarifReport
         WriteTool();
         WriteInvocation();
         _json.WriteStartObject("automationDetails");
-        _json.WriteString("id", "spof/system/");
+        // Code scanning keeps one set of alerts for each ID.
+        _json.WriteString("id", $"spof/system/{_options.PathPrefix}");
         _json.WriteEndObject();
         _json.WriteStartObject("originalUriBaseIds");
         _json.WriteStartObject(SarifLocationWriter.RootUriBaseId);
@@ -52,10 +54,12 @@ public sealed class SarifReport
         _json.WriteString("columnKind", "utf16CodeUnits");
         _json.WriteStartArray("results");
         var writer = new SarifResultWriter(_json, _locationWriter);
+        var byLine = _results.ToLookup(GetLineKey);
         foreach (var finding in _results.Take(_options.MaxResults))
         {
             var rule = GetSarifRuleId(finding);
-            writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), GetBaselineState(finding));
+            var sharesLine = byLine[GetLineKey(finding)].Count() > 1;
+            writer.Write(finding, rule, Array.FindIndex(_rules, r => r.Key == rule), GetBaselineState(finding), sharesLine);
         }
 
         _json.WriteEndArray();
@@ -64,6 +68,9 @@ public sealed class SarifReport
         _json.WriteEndObject();
         _json.Flush();
     }
+
+    private (string Rule, string? Path, int? Line) GetLineKey(Finding finding) =>
+        (GetSarifRuleId(finding), finding.PrimaryEvidence?.At.Path, finding.PrimaryEvidence?.At.Line);
 
     private string? GetBaselineState(Finding finding)
     {
@@ -116,8 +123,10 @@ public sealed class SarifReport
         _json.WriteMessage("fullDescription", Truncate(EnsureTrailingPeriod(page?.Summary ?? title)));
         _json.WriteString("helpUri", RuleBook.GetHelpLink(id));
         _json.WriteStartObject("help");
-        _json.WriteString("text", page?.Markdown ?? title);
-        _json.WriteString("markdown", page?.Markdown ?? title);
+        var help = RelativeLinkRegex()
+            .Replace(page?.Markdown ?? title, link => new Uri(new Uri(RuleBook.GetHelpLink(id)), link.Value).AbsoluteUri);
+        _json.WriteString("text", help);
+        _json.WriteString("markdown", help);
         _json.WriteEndObject();
         _json.WriteStartObject("defaultConfiguration");
         _json.WriteString("level", severity);
@@ -215,6 +224,10 @@ public sealed class SarifReport
 
         _json.WriteEndObject();
     }
+
+    /// <summary>Matches the target of a relative Markdown link, which would lead into the scanned repository.</summary>
+    [GeneratedRegex(@"(?<=\]\()[\w./#-]+(?=\))")]
+    private static partial Regex RelativeLinkRegex();
 
     private static string Truncate(string text) => text.Length <= 1024 ? text : text[..1023] + "…";
 

@@ -11,7 +11,8 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
     /// <param name="ruleId">The ID of the finding's rule in this SARIF run.</param>
     /// <param name="ruleIndex">The index of that rule in the run's list of rules.</param>
     /// <param name="baselineState">The SARIF baseline state; null if there is no baseline.</param>
-    public void Write(Finding finding, string ruleId, int ruleIndex, string? baselineState)
+    /// <param name="sharesLine">True if another result of that rule is on the same line.</param>
+    public void Write(Finding finding, string ruleId, int ruleIndex, string? baselineState, bool sharesLine)
     {
         var primary = finding.PrimaryEvidence;
         var related = finding.Chain.Where(e => e != primary).ToArray();
@@ -36,7 +37,12 @@ internal sealed class SarifResultWriter(Utf8JsonWriter json, SarifLocationWriter
         WriteCodeFlow(finding.CallPath?.Steps ?? finding.Chain);
         WriteFix(finding.Edit);
         json.WriteStartObject("partialFingerprints");
-        if (primary is not null && locationWriter.GetLineHash(primary.At) is { } hash)
+        if (sharesLine)
+        {
+            // Code scanning tells alerts apart only by their rule, file and this value.
+            json.WriteString("primaryLocationLineHash", $"{finding.Fingerprint}:1");
+        }
+        else if (primary is not null && locationWriter.GetLineHash(primary.At) is { } hash)
         {
             json.WriteString("primaryLocationLineHash", hash);
         }

@@ -86,7 +86,7 @@ internal sealed class BaselineLoader(
         using var copy = GitCommitCopy.Create(root, reference, fromMergeBase, cancellationToken);
         try
         {
-            var request = createScanRequest(copy.Root) with { IgnoredPackages = ignoredPackages };
+            var request = createScanRequest(copy.Root) with { IgnoredPackages = ignoredPackages, IncludesAlternatives = true };
             if (!Directory.Exists(request.Folder))
             {
                 return new(Baseline.Empty);

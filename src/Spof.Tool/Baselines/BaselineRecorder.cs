@@ -14,14 +14,15 @@ internal sealed class BaselineRecorder(Assessment assessment, ScanRequest reques
     /// <summary>Returns the baseline. If the scan read packages, it includes the result of a scan without them.</summary>
     public async Task<Baseline> CreateAsync()
     {
-        var baseline = BaselineBuilder.Build(assessment);
+        var complete = request with { IncludesAlternatives = true, ShouldRestorePackages = false };
+        var baseline = BaselineBuilder.Build(await RescanIfIncompleteAsync(complete));
         if (_packages.Found.IsEmpty)
         {
             return baseline;
         }
 
         var all = assessment.System.Projects.Select(project => new ProjectPackages(project.AssemblyName, _packages.Found));
-        var reduced = await ScanPipeline.RunWithoutPackagesAsync(request, [.. all], cancellationToken);
+        var reduced = await ScanPipeline.RunWithoutPackagesAsync(complete, [.. all], cancellationToken);
         return baseline with { WithoutPackages = BaselineBuilder.Build(reduced) };
     }
 
@@ -35,9 +36,10 @@ internal sealed class BaselineRecorder(Assessment assessment, ScanRequest reques
         }
 
         var missingBefore = _packages.FindMissingOnlyIn(baseline.Packages);
+        var complete = request with { BaselineTargets = baseline.Targets, ShouldRestorePackages = false };
         var current = missingBefore.IsEmpty
-            ? assessment
-            : await ScanPipeline.RunWithoutPackagesAsync(request, missingBefore, cancellationToken);
+            ? await RescanIfIncompleteAsync(complete)
+            : await ScanPipeline.RunWithoutPackagesAsync(complete, missingBefore, cancellationToken);
         if (!ReducedComparison.CanApply(assessment, current))
         {
             return baseline;
@@ -52,4 +54,11 @@ internal sealed class BaselineRecorder(Assessment assessment, ScanRequest reques
             WithoutPackages = baseline.WithoutPackages is { } withoutPackages ? await PruneAsync(withoutPackages) : null,
         };
     }
+
+    /// <summary>Returns the assessment, with the alternative deployments that a request includes.</summary>
+    private async Task<Assessment> RescanIfIncompleteAsync(ScanRequest complete) =>
+        (complete.IncludesAlternatives && assessment.System.SkippedCandidateIds.Any())
+        || complete.BaselineTargets.Any(t => t.IsAlternative)
+            ? await ScanPipeline.RunAsync(complete, null, cancellationToken)
+            : assessment;
 }

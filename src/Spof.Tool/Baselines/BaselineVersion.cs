@@ -14,6 +14,18 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
     public Func<IReadOnlyList<ProjectPackages>, Task<BaselineVersion>>? RescanWithoutPackages { get; init; }
 
     /// <summary>
+    /// Returns the request for a scan whose gate compares with this version. It has the severities, exclusions and gate of a
+    /// commit, which a change must not relax.
+    /// </summary>
+    public ScanRequest PrepareGate(ScanRequest request) =>
+        request with
+        {
+            BaselineTargets = Baseline.Targets,
+            Settings = Settings is null ? request.Settings : GatePolicy.Keep(Settings, request.Settings),
+            ProposedSettings = request.Settings,
+        };
+
+    /// <summary>
     /// Compares the working tree with this version. If this version is a commit, it also finds the findings that an edit of
     /// <c>spof.yml</c> hides, and reports each new finding at the nearest edited line.
     /// </summary>
@@ -89,7 +101,7 @@ internal sealed record BaselineVersion(Baseline Baseline, string? Commit = null,
         CancellationToken cancellationToken
     )
     {
-        List<string> relaxed = [.. QualityGate.DescribeRelaxedSettings(earlier, request.Settings)];
+        List<string> relaxed = [.. GatePolicy.DescribeRelaxations(earlier, request.ProposedSettings ?? request.Settings)];
         try
         {
             var requestWithEarlierSettings = request with { Settings = earlier };

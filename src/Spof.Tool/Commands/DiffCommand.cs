@@ -33,6 +33,7 @@ internal static class DiffCommand
             var version = parsed.GetValue(mergeBase)
                 ? await baselineLoader.LoadCommitAsync(parsed.GetValue(before)!, fromMergeBase: true)
                 : await baselineLoader.LoadFileOrCommitAsync(parsed.GetValue(before)!);
+            request = request with { BaselineTargets = version.Baseline.Targets };
             var head = options.Input.GetNames(parsed) is [var name] ? name : null;
             var current = head is null
                 ? await ScanPipeline.RunAsync(request, null, cancellationToken)

@@ -63,13 +63,16 @@ internal static class InitCommand
             var hasConfiguredBaseline = draft.Settings.BaselinePath is not null;
             var answeredRequest = request with { Settings = draft.Settings };
             var setup = new RepositorySetup(answeredRequest, parsed.GetValue(force));
+            var settingsStep = draft.Save();
+            var baselineStep = await setup.WriteBaselineAsync(settings, assessment, hasConfiguredBaseline, cancellationToken);
+            var manifestStep = setup.AddToolManifest();
             SetupStep[] steps =
             [
-                draft.Save(),
-                await setup.WriteBaselineAsync(settings, assessment, hasConfiguredBaseline, cancellationToken),
-                setup.AddToolManifest(),
+                settingsStep,
+                baselineStep,
+                manifestStep,
                 setup.WritePipeline(parsed.GetValue(ci)),
-                setup.AddAgentInstructions(parsed.GetValue(agents)),
+                setup.AddAgentInstructions(parsed.GetValue(agents), isLocalTool: manifestStep.Action != SetupAction.Skipped),
             ];
             var warning = await FindWarningAsync(assessment, answeredRequest, cancellationToken);
             if (options.Output.IsJson(parsed))

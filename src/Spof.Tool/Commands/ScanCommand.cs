@@ -4,6 +4,7 @@ using System.Globalization;
 using Spof.Analysis;
 using Spof.Code.Caching;
 using Spof.Files;
+using Spof.Tool.Baselines;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 
@@ -134,11 +135,13 @@ internal static class ScanCommand
                                 ? new()
                                 : CompilationCache.None,
                     };
+                    var baseline = resultFile is null ? await baselines.LoadAsync(parsed, request, timeoutToken) : null;
+                    request = baseline?.PrepareGate(request) ?? request;
                     var failOnSeverity = parsed.GetValue(failOn) is { } text
                         ? Enum.Parse<FindingLevel>(text, ignoreCase: true)
                         : request.Settings.FailOnSeverity ?? FindingLevel.Error;
                     var assessment = resultFile is null
-                        ? await ScanAndCompareAsync(request, fixScope, timeoutToken)
+                        ? await ScanAndCompareAsync(request, baseline, fixScope, timeoutToken)
                         : AssessmentSource.ReadResult(resultFile);
                     using var monitored = budget?.StartMonitoring("preparing the reports");
                     scanDuration = watch.Elapsed;
@@ -170,11 +173,11 @@ internal static class ScanCommand
 
                 async Task<Assessment> ScanAndCompareAsync(
                     ScanRequest request,
+                    BaselineVersion? baseline,
                     ReportFixScope fixScope,
                     CancellationToken timeoutToken
                 )
                 {
-                    var baseline = await baselines.LoadAsync(parsed, request, timeoutToken);
                     budget = request.CreateBudget();
                     var assessment =
                         fixScope == ReportFixScope.None

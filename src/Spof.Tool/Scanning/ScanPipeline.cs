@@ -160,6 +160,8 @@ internal static class ScanPipeline
             Settings = request.Settings,
             Environment = request.Environment,
             AnalyzedTarget = request.Target,
+            IncludesAlternatives = request.IncludesAlternatives,
+            BaselineTargets = request.BaselineTargets,
         };
         const string Linking = "linking code and manifests";
         var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, manifestModel, options)));
@@ -233,6 +235,13 @@ internal static class ScanPipeline
             Include = request.Settings.IncludePatterns,
             Exclude = request.Settings.ExcludePatterns,
             Catalogs = [.. ReadParentCatalogs(request)],
+            StoredIds =
+            [
+                .. request.Settings.Targets.Select(target => target.Name),
+                .. request.Settings.Nodes.Select(node => node.NodePattern),
+                .. request.Risks.Entries.Select(entry => entry.Node).OfType<string>(),
+                .. request.BaselineTargets.Select(target => target.Id),
+            ],
         };
 
     /// <summary>Reads the catalogs in the parent folders of the scanned folder up to the root, nearest first.</summary>

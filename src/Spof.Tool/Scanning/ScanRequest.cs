@@ -21,6 +21,9 @@ internal sealed record ScanRequest
 
     public required SpofSettings Settings { get; init; }
 
+    /// <summary>The settings of the working tree, if <see cref="Settings"/> may have the gate of a base commit; otherwise null.</summary>
+    public SpofSettings? ProposedSettings { get; init; }
+
     /// <summary>Multiplies the limits on steps, CPU time and memory; positive infinity removes them.</summary>
     public double LimitFactor { get; init; } = 1;
 
@@ -38,6 +41,12 @@ internal sealed record ScanRequest
 
     /// <summary>The ID or name of the deployment that <c>--target</c> selects; null if it was not specified.</summary>
     public string? Target { get; init; }
+
+    /// <inheritdoc cref="Linking.LinkOptions.IncludesAlternatives"/>
+    public bool IncludesAlternatives { get; init; }
+
+    /// <inheritdoc cref="Linking.LinkOptions.BaselineTargets"/>
+    public IReadOnlyList<BaselineTarget> BaselineTargets { get; init; } = [];
 
     /// <summary>The maximum number of failures in a minimal cut set.</summary>
     public int MaxCutSetOrder { get; init; } = AnalysisOptions.Default.MaxOrder;

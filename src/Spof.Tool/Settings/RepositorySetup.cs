@@ -37,20 +37,11 @@ internal sealed record SetupStep(SetupAction Action, string Name, string Reason)
 internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 {
     private const string PackageId = "spofanalyzers.tool";
-    public const string AlreadyExistsMessage = "It already exists. Use --force to overwrite it.";
 
-    /// <summary>The supported CI systems, each with the files that identify it, the template's path and the next step.</summary>
-    private static readonly (string Name, string[] MarkerPaths, string TemplatePath, string NextStep)[] CiSystems =
-    [
-        ("gitlab", [".gitlab-ci.yml"], ".gitlab/spof.yml", "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml."),
-        (
-            "azure",
-            ["azure-pipelines.yml", "azure-pipelines.yaml", ".azure-pipelines"],
-            ".azure-pipelines/spof.yml",
-            "Add the step '- template: /.azure-pipelines/spof.yml' to a pipeline."
-        ),
-        ("github", [".github"], ".github/workflows/spof.yml", "The workflow scans and comments on pull requests."),
-    ];
+    /// <summary>Older SDKs fail to restore a manifest that lists a tool with packages for several platforms.</summary>
+    private const int MinSdkVersion = 10;
+
+    public const string AlreadyExistsMessage = "It already exists. Use --force to overwrite it.";
 
     /// <summary>Writes the current findings as a baseline, and names it in the configuration file.</summary>
     /// <param name="settingsPath">Full path of the configuration file.</param>
@@ -102,12 +93,22 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             QualityGate.Evaluate(result, FindingLevel.Warning, strict: false).Outcome == GateOutcome.Passed;
     }
 
-    /// <summary>Adds this version of the tool to the local tool manifest, which is created if needed.</summary>
+    /// <summary>Adds this version of the tool to the local tool manifest, unless an older SDK may have to restore that.</summary>
     public SetupStep AddToolManifest()
     {
         var defaultManifestPath = Path.Join(".config", "dotnet-tools.json");
         var file = SettingsFile.FindInFolderOrParents(["dotnet-tools.json", defaultManifestPath], request.Root, request.Root)
             ?? Path.Join(request.Root, defaultManifestPath);
+        var mayUseOlderSdk = ReadPinnedSdkVersion() is { } major ? major < MinSdkVersion : File.Exists(file);
+        if (mayUseOlderSdk && !RepositoryFile.Read(request.Root, file).Contains(PackageId, StringComparison.OrdinalIgnoreCase))
+        {
+            return new(
+                SetupAction.Skipped,
+                RepositoryFile.GetDisplayPath(file),
+                $"An entry for spof breaks 'dotnet tool restore' before SDK {MinSdkVersion}, which no global.json requires. The pipeline does not need it."
+            );
+        }
+
         return AddToFileOnce(file, PackageId, AddToolToManifestJson, "Run 'dotnet tool restore' to install this version.");
     }
 
@@ -115,26 +116,34 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
     /// <param name="ci">The value of <c>--ci</c>; null to detect the CI system.</param>
     public SetupStep WritePipeline(string? ci)
     {
-        var pipeline = Array.Find(CiSystems, p =>
+        var pipeline = Array.Find(PipelineTemplate.All, p =>
             ci is null ? p.MarkerPaths.Any(marker => Path.Exists(Path.Join(request.Root, marker))) : p.Name == ci
         );
-        if (pipeline.Name is null)
+        if (pipeline is null)
         {
             var reason = ci is null ? "No CI system was found. Use --ci github, azure or gitlab." : "You chose --ci none.";
             return new(SetupAction.Skipped, "CI pipeline", reason);
         }
 
         var scannedPath = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
-
-        // The template scans ".", which is replaced with the folder or project of this scan.
-        var text = Templates
-            .Read($"{pipeline.Name}/spof.yml")
-            .Replace(": \".\"", $": \"{JsonEncodedText.Encode(scannedPath)}\"", StringComparison.Ordinal);
-        return CreateFile(Path.Join(request.Root, pipeline.TemplatePath), text, pipeline.NextStep);
+        var branch = Path.Exists(Path.Join(request.Root, ".git"))
+            ? Git.Run(request.Root, "symbolic-ref", "refs/remotes/origin/HEAD")
+            : null;
+        var text = pipeline.Render(
+            scannedPath.StartsWith('-') ? $"./{scannedPath}" : scannedPath,
+            request.ShouldRestorePackages,
+            branch?.Trim().Replace("refs/remotes/origin/", "", StringComparison.Ordinal)
+        );
+        var restoreNote = request.ShouldRestorePackages
+            ? "It restores packages, which runs the MSBuild code of each pull request."
+            : "It restores no packages; 'spof init --restore' writes one that does.";
+        return CreateFile(Path.Join(request.Root, pipeline.Path), text, $"{pipeline.NextStep} {restoreNote}");
     }
 
     /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
-    public SetupStep AddAgentInstructions(bool isRequested)
+    /// <param name="isRequested">The value of <c>--agents</c>.</param>
+    /// <param name="isLocalTool">True if the tool manifest lists the tool, so that it runs as <c>dotnet spof</c>.</param>
+    public SetupStep AddAgentInstructions(bool isRequested, bool isLocalTool)
     {
         var file = Path.Join(request.Root, "AGENTS.md");
         if (!isRequested)
@@ -146,12 +155,37 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             );
         }
 
+        var instructions = Templates.Read("agents.md");
         return AddToFileOnce(
             file,
-            "dotnet spof",
-            text => text + (text.Length > 0 ? "\n" : "") + Templates.Read("agents.md"),
+            "spof scan",
+            text =>
+                text
+                + (text.Length > 0 ? "\n" : "")
+                + (isLocalTool ? instructions : instructions.Replace("dotnet spof", "spof", StringComparison.Ordinal)),
             "It tells coding assistants when to run spof."
         );
+    }
+
+    /// <summary>Returns the major version of the SDK that a global.json selects; null if none does.</summary>
+    private int? ReadPinnedSdkVersion()
+    {
+        if (SettingsFile.FindInFolderOrParents(["global.json"], request.Folder, request.Root) is not { } file)
+        {
+            return null;
+        }
+
+        try
+        {
+            var options = new JsonDocumentOptions { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+            var version = (string?)
+                JsonNode.Parse(SettingsFile.Read(file, request.Root), documentOptions: options)?["sdk"]?["version"];
+            return int.TryParse(version?.Split('.')[0], out var major) ? major : null;
+        }
+        catch (Exception problem) when (problem is JsonException or InvalidOperationException)
+        {
+            throw new UserError($"global.json is not valid: {problem.Message}");
+        }
     }
 
     private SetupStep CreateFile(string file, string text, string nextStep)

@@ -262,7 +262,7 @@ public sealed class QualityGateTests
         );
 
     private static string? FindRelaxedSetting(SpofSettings before, SpofSettings now) =>
-        QualityGate.DescribeRelaxedSettings(before, now).SingleOrDefault();
+        Spof.Analysis.Changes.GatePolicy.DescribeRelaxations(before, now).SingleOrDefault();
 
     private static GateResult Evaluate(
         Assessment assessment,

@@ -8,7 +8,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes.Deployments;
 
 /// <summary>
-/// Finds and renders all Helm and Kustomize deployments: those that the user configures, those that Argo CD, Flux, Helmfile,
+/// Finds and renders all charts, overlays and OpenShift templates: those that the user configures, those that Argo CD, Flux, Helmfile,
 /// Skaffold or scripts select, and charts and overlays that nothing references.
 /// </summary>
 internal sealed class DeploymentFinder(ManifestScanContext scanContext)
@@ -66,6 +66,7 @@ internal sealed class DeploymentFinder(ManifestScanContext scanContext)
         var scriptDeployments = HelmCommandReader
             .FindDeployments(scanContext)
             .Concat(KustomizeCommandReader.FindDeployments(scanContext))
+            .Concat(new OpenShiftCommandReader(scanContext).FindDeployments(plainManifests))
             .Take(MaxDeployments);
         foreach (var (deployment, at) in scriptDeployments)
         {

@@ -8,7 +8,7 @@ using Spof.Manifests.Values;
 namespace Spof.Manifests.Kubernetes.Deployments;
 
 /// <summary>Represents the unit that one command installs: a Helm chart with its values, or a Kustomize overlay.</summary>
-/// <param name="Format">"Helm" or "Kustomize".</param>
+/// <param name="Format">"Helm", "Kustomize" or "OpenShift template".</param>
 /// <param name="Folder">The folder of the chart or overlay.</param>
 /// <param name="Render">A function that renders the Kubernetes objects.</param>
 internal sealed record DeploymentSource(string Format, string Folder, Func<RenderContext, IEnumerable<Value>> Render)

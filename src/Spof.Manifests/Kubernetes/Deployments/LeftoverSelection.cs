@@ -39,7 +39,7 @@ internal sealed partial class LeftoverSelection(ManifestScanContext scanContext,
             part.Content.Files.Count > 0
             && (
                 live.Count == 0
-                    ? IsCopyForOtherEnvironment(part, parts)
+                    ? IsCopyForOtherEnvironment(part, parts) || IsExportedPod(part)
                     : IsOtherEnvironment(part.Environment) || IsStaleCopy(part, live)
             )
         );
@@ -75,6 +75,12 @@ internal sealed partial class LeftoverSelection(ManifestScanContext scanContext,
         && part.Workloads.Names.IsSubsetOf(
             parts.Where(other => other.Environment is null).SelectMany(other => other.Workloads.Names)
         );
+
+    /// <summary>Returns whether manifests define only pods of another environment, without a controller.</summary>
+    private bool IsExportedPod(Part part) =>
+        part.Workloads.Count == 0
+        && IsOtherEnvironment(part.Environment)
+        && part.Content.Objects.Any(o => o["kind"]?.Text == "Pod");
 
     /// <summary>Returns whether manifests that nothing deploys define only workloads that a pipeline deploys from elsewhere.</summary>
     private bool IsStaleCopy(Part part, List<Part> live) =>

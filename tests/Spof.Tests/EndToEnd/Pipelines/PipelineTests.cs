@@ -22,6 +22,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The fake SDK is a Unix script.");
         _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(2));
+        _shop.Write("global.json", """{ "sdk": { "version": "8.0.100" } }""");
         _base = await ExternalPrograms.CommitAsync(_shop.Folder);
         _shop.Write("deploy/app.yaml", ShopFixture.Manifest);
 
@@ -31,10 +32,17 @@ public sealed partial class PipelineTests : IAsyncLifetime
         ]);
         await ExternalPrograms.CommitAsync(_shop.Folder);
 
-        // The package tests cover the installation of the tool. Here, the SDK stub forwards to the built tool.
+        // The package tests cover the installation of the tool. This stub links the built tool. Like the real SDK, it fails in
+        // a folder that pins a missing version.
         _runner.WithFile(
             "bin/dotnet",
-            "#!/bin/sh\ncase \"$1 $2\" in 'tool restore') exit ;; 'tool exec') shift 5 ;; *) shift ;; esac\nexec spof \"$@\"\n"
+            """
+            #!/bin/sh
+            if [ "$1" != tool ]; then exec "$@"; fi
+            [ ! -f global.json ] || exit 1
+            case "$*" in *"$REQUIRED_OPTION"*) ;; *) exit 1 ;; esac
+            mkdir -p "$7" && ln -s "$(command -v spof)" "$7/spof"
+            """
         );
         await ExternalPrograms.RunAsync(_runner.Root, ["chmod", "+x", "bin/dotnet"]);
     }
@@ -77,7 +85,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
         );
         (
             context["inputs.output-directory"],
-            context["github.event.pull_request.base.sha"],
+            context["github.event.pull_request.base.sha || github.event.merge_group.base_sha"],
             context["github.event.pull_request.number"]
         ) = (_runner["reports"], _base, "7");
         context["runner.temp"] = _runner.Root;
@@ -97,33 +105,153 @@ public sealed partial class PipelineTests : IAsyncLifetime
         string Expand(string text) => GetExpressionRegex().Replace(text, expression => context[expression.Groups[1].Value]);
     }
 
-    [GeneratedRegex(@"\$\{\{ (\S+) \}\}")]
+    [GeneratedRegex(@"\$\{\{ (.+?) \}\}")]
     private static partial Regex GetExpressionRegex();
 
-    private Task<(int Code, string Out, string Error)> RunGitLabJobAsync(string restore = "false") =>
+    private static YamlNode[] ReadAzureSteps() => [.. Read("templates/azure/spof.yml")["jobs"]!.Items.Single()["steps"]!.Items];
+
+    private Task<(int Code, string Out, string Error)> RunGitLabJobAsync(
+        string? folder = null,
+        params (string, string)[] variables
+    ) =>
         RunBashAsync(
             string.Join('\n', Read("templates/gitlab/spof.yml")["spof"]!["script"]!.Items.Select(line => line.Text)),
-            null,
-            ("SCANNED", "."),
-            ("RESTORE_PACKAGES", restore),
-            ("CI_JOB_TOKEN", JobToken),
-            ("CI_MERGE_REQUEST_DIFF_BASE_SHA", _base)
+            folder,
+            [
+                ("SCANNED", "."),
+                ("RESTORE_PACKAGES", "false"),
+                ("TOOL_VERSION", CommandLine.Version),
+                ("CI_JOB_TOKEN", JobToken),
+                ("CI_MERGE_REQUEST_DIFF_BASE_SHA", _base),
+                .. variables,
+            ]
         );
 
-    private Task<(int Code, string Out, string Error)> RunAzureStepAsync(string restore = "false") =>
+    private Task<(int Code, string Out, string Error)> RunAzureStepAsync(
+        string? folder = null,
+        params (string, string)[] variables
+    ) =>
         RunBashAsync(
-            Read("templates/azure/spof.yml")["steps"]!.Items[^1]["bash"]!.Text!,
-            null,
-            ("SPOF_CACHE", _runner["temp/spof-cache"]),
-            ("SCANNED", "."),
-            ("MORE_OPTIONS", ""),
-            ("RESTORE_PACKAGES", restore),
-            ("SYSTEM_ACCESSTOKEN", JobToken),
-            ("BUILD_REASON", "PullRequest"),
-            ("AGENT_HOMEDIRECTORY", _runner.Root),
-            ("AGENT_WORKFOLDER", _runner.Root),
-            ("AGENT_TEMPDIRECTORY", _runner["temp"])
+            ReadAzureSteps()[^1]["bash"]!.Text!,
+            folder,
+            [
+                ("SPOF_CACHE", _runner["temp/spof-cache"]),
+                ("SCANNED", "."),
+                ("MORE_OPTIONS", ""),
+                ("RESTORE_PACKAGES", "false"),
+                ("TOOL_VERSION", CommandLine.Version),
+                ("SYSTEM_ACCESSTOKEN", JobToken),
+                ("BUILD_REASON", "PullRequest"),
+                ("AGENT_HOMEDIRECTORY", _runner.Root),
+                ("AGENT_WORKFOLDER", _runner.Root),
+                ("AGENT_TEMPDIRECTORY", _runner["temp"]),
+                .. variables,
+            ]
         );
+
+    /// <summary>Runs the scan of a host, and returns the exit code that its job would have.</summary>
+    private async Task<int> RunJobAsync(string host, string? folder, params (string, string)[] variables)
+    {
+        if (host != "github")
+        {
+            return (await (host == "gitlab" ? RunGitLabJobAsync(folder, variables) : RunAzureStepAsync(folder, variables))).Code;
+        }
+
+        ExternalPrograms.Require("jq");
+        await RunStepAsync("scan.sh", folder, variables);
+        return int.Parse((await File.ReadAllLinesAsync(_runner["outputs"]))[0]["exit-code=".Length..]);
+    }
+
+    private async Task<string> CloneShallowAsync()
+    {
+        await ExternalPrograms.RunGitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
+        return _runner["clone"];
+    }
+
+    [Theory]
+    [InlineData("github")]
+    [InlineData("gitlab")]
+    [InlineData("azure")]
+    public async Task A_job_starts_in_a_shallow_clone_that_pins_an_old_SDK_and_has_the_only_feed_with_the_tool(string host)
+    {
+        _shop.Write("NuGet.Config", "<configuration />");
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        _shop.Write("README.md", "A harmless change.");
+        var parent = await ExternalPrograms.RunGitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        var clone = await CloneShallowAsync();
+
+        var code = await RunJobAsync(
+            host,
+            clone,
+            ("REQUIRED_OPTION", "clone/NuGet.Config"),
+            ("BASE_SHA", parent),
+            ("CI_MERGE_REQUEST_DIFF_BASE_SHA", parent)
+        );
+
+        Assert.Equal(0, code);
+    }
+
+    [Theory]
+    [InlineData("github", ".github/workflows/spof.yml")]
+    [InlineData("gitlab", ".gitlab/spof.yml")]
+    [InlineData("azure", ".azure-pipelines/spof.yml")]
+    public async Task The_name_of_the_scanned_folder_stays_text(string host, string file)
+    {
+        const string Folder = "${{ secrets.KEY }} $(id) %24";
+        const string Encoded = "%24{{ secrets.KEY }} %24(id) %2524";
+        _shop.Write($"{Folder}/app.yaml", ShopFixture.Manifest);
+        await ShopFixture.RunAsync("init", _shop.GetPath(Folder), "--ci", host);
+        File.Delete(_shop.GetPath($"{Folder}/spof.yml"));
+
+        Assert.Contains($": \"{Encoded}\"\n", await File.ReadAllTextAsync(_shop.GetPath(file)), StringComparison.Ordinal);
+        Assert.Equal(1, await RunJobAsync(host, null, ("SCANNED", Encoded)));
+    }
+
+    [Theory]
+    [InlineData("github", ".github/workflows/spof.yml", "restore: true")]
+    [InlineData("gitlab", ".gitlab/spof.yml", "RESTORE_PACKAGES: \"true\"")]
+    [InlineData("azure", ".azure-pipelines/spof.yml", "default: true")]
+    public async Task A_pipeline_restores_only_if_init_did(string host, string file, string setting)
+    {
+        await ShopFixture.RunAsync("init", _shop.Folder, "--ci", host);
+        var byDefault = await File.ReadAllTextAsync(_shop.GetPath(file));
+        await ShopFixture.RunAsync("init", _shop.Folder, "--ci", host, "--restore", "--force");
+
+        Assert.DoesNotContain(setting, byDefault, StringComparison.Ordinal);
+        Assert.Contains(CommandLine.Version, byDefault, StringComparison.Ordinal);
+        Assert.Contains(setting, await File.ReadAllTextAsync(_shop.GetPath(file)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_GitLab_job_of_a_branch_pipeline_compares_with_the_default_branch()
+    {
+        await ExternalPrograms.RunGitAsync(_shop.Folder, "branch", "trunk", _base);
+        var head = await ExternalPrograms.RunGitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
+
+        var (code, _, error) = await RunGitLabJobAsync(
+            await CloneShallowAsync(),
+            ("CI_MERGE_REQUEST_DIFF_BASE_SHA", ""),
+            ("CI_COMMIT_BRANCH", "topic"),
+            ("CI_COMMIT_SHA", head),
+            ("CI_DEFAULT_BRANCH", "trunk")
+        );
+
+        Assert.Equal(1, code);
+        Assert.StartsWith("gate: 1 new error", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_workflow_also_scans_a_default_branch_with_another_name()
+    {
+        await ExternalPrograms.RunGitAsync(_shop.Folder, "branch", "--move", "develop");
+        var clone = await CloneShallowAsync();
+
+        await ShopFixture.RunAsync("init", clone, "--ci", "github");
+
+        var workflow = await File.ReadAllTextAsync(Path.Join(clone, ".github/workflows/spof.yml"));
+        Assert.Contains("branches: [main, master, 'develop']", workflow, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("gitlab")]
@@ -145,7 +273,8 @@ public sealed partial class PipelineTests : IAsyncLifetime
         );
         await RunBashAsync($"chmod -R a+rx '{_runner.Root}' '{_shop.Folder}'", null);
 
-        var (_, log, _) = await (host == "gitlab" ? RunGitLabJobAsync("true") : RunAzureStepAsync("true"));
+        var restore = ("RESTORE_PACKAGES", "true");
+        var (_, log, _) = await (host == "gitlab" ? RunGitLabJobAsync(null, restore) : RunAzureStepAsync(null, restore));
 
         Assert.Contains("--restore", log, StringComparison.Ordinal);
         Assert.Contains(_base, log.Split('\n'));
@@ -156,12 +285,11 @@ public sealed partial class PipelineTests : IAsyncLifetime
     public async Task The_action_fetches_the_base_of_a_shallow_clone_and_reports_new_findings()
     {
         ExternalPrograms.Require("jq");
-        await ExternalPrograms.RunGitAsync(_runner.Root, "clone", "--quiet", "--depth=1", "file://" + _shop.Folder, "clone");
         var head = await ExternalPrograms.RunGitAsync(_shop.Folder, "rev-parse", "--verify", "HEAD");
 
         var (code, log, error) = await RunStepAsync(
             "scan.sh",
-            _runner["clone"],
+            await CloneShallowAsync(),
             ("GITHUB_REF", "refs/pull/7/merge"),
             ("GITHUB_SHA", head),
             ("BASE_SHA", "an older one")
@@ -205,7 +333,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
     [Fact]
     public async Task The_action_restores_only_without_signs_of_a_token_that_can_write()
     {
-        var workflow = Read("templates/github/spof.yml");
+        var workflow = Read("templates/github/spof-restore.yml");
         Assert.All(workflow["permissions"]!.Entries, permission => Assert.Equal("read", permission.Value.Text));
         Assert.Null(workflow["jobs"]!["scan"]!["permissions"]);
 
@@ -281,6 +409,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
                     .Select(line => line.Contains("/SpofAnalyzers@", StringComparison.Ordinal) ? "      - uses: ./" : line)
             )
         );
+        _shop.Write(".github/workflows/restore.yml", Templates.Read("github/spof-restore.yml"));
         foreach (var own in Directory.GetFiles(Checkout.GetPath(".github", "workflows")))
         {
             _shop.Write($".github/workflows/{Path.GetFileName(own)}", await File.ReadAllTextAsync(own));
@@ -293,7 +422,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
     [Fact]
     public async Task The_Azure_step_logs_new_findings_and_uploads_its_reports()
     {
-        var steps = Read("templates/azure/spof.yml")["steps"]!.Items;
+        var steps = ReadAzureSteps();
         var (code, log, _) = await RunAzureStepAsync();
         var commands = Array.FindAll(log.Split('\n'), line => line.StartsWith("##vso[", StringComparison.Ordinal));
 

@@ -43,6 +43,39 @@ public sealed class SarifReportTests
         Assert.Empty(errors);
     }
 
+    [Theory]
+    [InlineData("", "spof/system/")]
+    [InlineData("services/shop/", "spof/system/services/shop/")]
+    public void Each_scanned_folder_has_its_own_alerts(string folder, string expected)
+    {
+        var run = GetRun(Write(Sample.CreateAssessment(), new("0.1.0", 1, PathPrefix: folder)));
+
+        Assert.Equal(expected, run.GetProperty("automationDetails").GetProperty("id").GetString());
+    }
+
+    [Fact]
+    public void Findings_of_one_rule_on_one_line_are_different_alerts()
+    {
+        var finding = Sample.CreateFinding();
+        var results = GetRun(Write(Sample.CreateAssessment(finding, finding with { Fingerprint = "fedcba9876543210" })))
+            .GetProperty("results")
+            .EnumerateArray();
+
+        Assert.Distinct(
+            results.Select(r => r.GetProperty("partialFingerprints").GetProperty("primaryLocationLineHash").GetString())
+        );
+    }
+
+    [Fact]
+    public void The_help_of_a_rule_has_no_relative_link()
+    {
+        var rule = GetRun(Write(Sample.CreateAssessment())).GetProperty("tool").GetProperty("driver").GetProperty("rules")[0];
+        var help = rule.GetProperty("help").GetProperty("markdown").GetString();
+
+        Assert.Contains($"]({RuleBook.RepositoryUrl}", help, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"\]\((?!https:)", help);
+    }
+
     [Fact]
     public void No_text_contains_an_invisible_character()
     {
@@ -265,7 +298,11 @@ public sealed class SarifReportTests
     {
         var rule = GetRun(Write(Sample.CreateAssessment())).GetProperty("tool").GetProperty("driver").GetProperty("rules")[0];
         Assert.Equal("SPOF7001", rule.GetProperty("id").GetString());
-        Assert.Equal(RuleBook.Find("SPOF7001")!.Markdown, rule.GetProperty("help").GetProperty("markdown").GetString());
+        Assert.StartsWith(
+            RuleBook.Find("SPOF7001")!.Markdown[..200],
+            rule.GetProperty("help").GetProperty("markdown").GetString(),
+            StringComparison.Ordinal
+        );
         Assert.NotEqual("SPOF7001", rule.GetProperty("name").GetString());
         Assert.DoesNotContain("security-severity", rule.GetRawText(), StringComparison.Ordinal);
     }

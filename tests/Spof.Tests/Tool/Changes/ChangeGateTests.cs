@@ -448,10 +448,13 @@ public sealed class ChangeGateTests : IDisposable
     }
 
     [Theory]
-    [InlineData("nodes: [{ match: blog, replicas: 2 }]", "hides error SPOF7001")]
-    [InlineData("rules: { 'SPOF7*': { level: none } }", "hides error SPOF7001")]
-    [InlineData("gate: { failOn: none }", "gate.failOn from error to none")]
-    public async Task A_change_of_the_settings_that_hides_a_finding_is_in_the_comment(string settings, string expected)
+    [InlineData("nodes: [{ match: blog, replicas: 2 }]", 0, "hides error SPOF7001")]
+    [InlineData("rules: { 'SPOF7*': { level: none } }", 1, "SPOF7* is set to none")]
+    [InlineData("gate: { failOn: none }", 1, "gate.failOn from error to none")]
+    [InlineData("nodes: [{ match: blog, ignore: true }]", 1, "'blog' is ignored")]
+    [InlineData("inputs: { manifests: { exclude: ['**/blog.yaml'] } }", 1, "is excluded")]
+    [InlineData("targets: [none]", 1, "production is 'none'")]
+    public async Task A_change_can_state_a_fact_but_not_relax_its_own_gate(string settings, int exitCode, string expected)
     {
         await ExternalPrograms.CommitAsync(_shop.Folder);
         Replace("blog.yaml", "replicas: 2", "replicas: 1");
@@ -459,8 +462,22 @@ public sealed class ChangeGateTests : IDisposable
 
         var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment", "--comment-when", "worse");
 
-        Assert.Equal(0, code);
-        Assert.Contains(expected, comment.Replace("\\", "", StringComparison.Ordinal), StringComparison.Ordinal);
+        Assert.Equal(exitCode, code);
+        Assert.Contains(
+            expected,
+            System.Net.WebUtility.HtmlDecode(comment).Replace("\\", "", StringComparison.Ordinal),
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public async Task A_relaxed_gate_applies_once_the_base_has_it()
+    {
+        _shop.Write("spof.yml", "gate: { failOn: none }");
+        await ExternalPrograms.CommitAsync(_shop.Folder);
+        Replace("blog.yaml", "replicas: 2", "replicas: 1");
+
+        Assert.Equal(0, (await _shop.ScanAsync("--since", "HEAD")).Code);
     }
 
     [Fact]

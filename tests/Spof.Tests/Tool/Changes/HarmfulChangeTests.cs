@@ -63,12 +63,58 @@ public sealed class HarmfulChangeTests
         Assert.Equal(["SPOF4001"], GetNewErrors(await CompareAsync(CreatePlain(1), CreateNotes(1))));
 
     [Fact]
+    public async Task A_harmful_warning_keeps_the_severity_that_the_user_has_set()
+    {
+        var now = await CreateNotes(1).ScanAsync(new() { Rules = [new("SPOF4001", FindingLevel.Warning)] });
+
+        Assert.Empty(GetNewErrors(BaselineComparison.Compare(now, BaselineBuilder.Build(await CreatePlain(1).ScanAsync()))));
+    }
+
+    [Fact]
+    public async Task A_harmful_warning_is_an_error_also_if_the_comparison_ignores_packages()
+    {
+        var now = await CreateNotes(1).ScanAsync();
+        var reduced = BaselineComparison.Compare(now, BaselineBuilder.Build(await CreatePlain(1).ScanAsync()));
+
+        Assert.Equal(["SPOF4001"], GetNewErrors(ReducedComparison.Apply(now, reduced)));
+    }
+
+    [Fact]
+    public async Task A_store_for_other_routes_is_new_although_another_one_is_removed()
+    {
+        var replaced = new SmallSystem()
+            .AddProgram(
+                "desk",
+                "",
+                Routes.Replace("Notes", "Votes").Replace("/{id}", "/votes/{id}"),
+                Notes.Replace("Notes", "Votes")
+            )
+            .Deploy("desk", 1);
+
+        Assert.Equal(["SPOF4001"], GetNewErrors(await CompareAsync(CreateNotes(1), replaced)));
+    }
+
+    [Fact]
     public async Task A_renamed_class_is_no_change() =>
         Assert.Empty((await CompareAsync(CreateNotes(1), CreateNotes(1, "Memos"))).Changes!.Findings);
 
     [Fact]
     public async Task A_checkout_with_another_name_is_no_change() =>
         Assert.Empty((await CompareAsync(CreateCompose(Compose), CreateCompose(Compose))).Changes!.Findings);
+
+    [Fact]
+    public async Task A_liveness_probe_must_not_check_a_database_whose_address_is_in_a_secret()
+    {
+        Assert.Equal(["SPOF7009"], GetNewErrors(await CompareAsync(Create("/ping"), Create("/"))));
+
+        static SmallSystem Create(string path) =>
+            CreateProgramWithDatabase()
+                .Deploy(
+                    "desk",
+                    2,
+                    $"envFrom: [{{ secretRef: {{ name: desk }} }}], livenessProbe: {{ httpGet: {{ path: {path}, port: 8080 }} }}"
+                );
+    }
 
     [Theory]
     [InlineData("""volumes: ["data:/var/lib/postgresql/data"]""", "", "SPOF7072")]
@@ -97,18 +143,19 @@ public sealed class HarmfulChangeTests
             .AddProgram("desk", "", Routes.Replace("Notes", name), Notes.Replace("Notes", name))
             .Deploy("desk", replicas);
 
-    private static SmallSystem CreateCompose(string compose) =>
+    private static SmallSystem CreateCompose(string compose) => CreateProgramWithDatabase().AddFile("compose.prod.yaml", compose);
+
+    private static SmallSystem CreateProgramWithDatabase() =>
         new SmallSystem()
             .AddProgram(
                 "desk",
                 """builder.Services.AddDbContext<Db>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Main")));""",
-                """app.MapGet("/", (Db db) => db.SaveChanges());""",
+                """app.MapGet("/", (Db db) => db.SaveChanges()); app.MapGet("/ping", () => "");""",
                 "class Db(DbContextOptions<Db> options) : DbContext(options);",
                 "Npgsql.EntityFrameworkCore.PostgreSQL"
             )
             .AddUsings("desk", "Microsoft.EntityFrameworkCore")
-            .AddFile("desk/Dockerfile", "FROM mcr.microsoft.com/dotnet/aspnet:10.0\nENTRYPOINT [\"dotnet\", \"desk.dll\"]\n")
-            .AddFile("compose.prod.yaml", compose);
+            .AddFile("desk/Dockerfile", "FROM mcr.microsoft.com/dotnet/aspnet:10.0\nENTRYPOINT [\"dotnet\", \"desk.dll\"]\n");
 
     /// <summary>Compares with a baseline that went through its file.</summary>
     private static async Task<Assessment> CompareAsync(SmallSystem before, SmallSystem after)

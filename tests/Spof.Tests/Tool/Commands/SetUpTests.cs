@@ -28,6 +28,7 @@ public sealed class SetUpTests : IDisposable
         _shop.Write("spof.yml", "system: mine\n");
         _shop.Write(".gitlab-ci.yml", "");
         _shop.Write("AGENTS.md", "Ours.\n");
+        _shop.Write("global.json", """{ "sdk": { "version": "10.0.100" } }""");
         _shop.Write(
             ".config/dotnet-tools.json",
             """{ "version": 1, "isRoot": true, "tools": { "dotnet-ef": { "version": "10.0.0", "commands": ["dotnet-ef"] } } }"""
@@ -56,6 +57,19 @@ public sealed class SetUpTests : IDisposable
         Assert.True(File.Exists(_shop.GetPath(".gitlab/spof.yml")));
         Assert.DoesNotContain("wrote", again, StringComparison.Ordinal);
         Assert.Equal(0, (await _shop.ScanAsync()).Code);
+    }
+
+    [Theory]
+    [InlineData("global.json", """{ /* pinned */ "sdk": { "version": "8.0.408" } }""")]
+    [InlineData(".config/dotnet-tools.json", """{ "version": 1, "isRoot": true, "tools": {} }""")]
+    public async Task Init_leaves_the_tool_manifest_alone_if_an_older_SDK_may_restore_it(string file, string content)
+    {
+        _shop.Write(file, content);
+
+        var (_, text, _) = await ShopFixture.RunAsync("init", _shop.Folder, "--agents");
+
+        Assert.Matches(@"skipped +\S*dotnet-tools\.json +An entry for spof breaks", text);
+        Assert.Contains("`spof scan", await File.ReadAllTextAsync(_shop.GetPath("AGENTS.md")), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,56 @@
+using System.Text.Json;
+
+namespace Spof.Tool.Settings;
+
+/// <summary>The pipeline that <c>spof init</c> writes for a CI system.</summary>
+/// <param name="Name">The value of <c>--ci</c>, which is also the folder of the template.</param>
+/// <param name="MarkerPaths">The files and folders that show that a repository uses this CI system.</param>
+/// <param name="Path">The file to write, relative to the root.</param>
+/// <param name="NextStep">What the user must do or know.</param>
+internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, string Path, string NextStep)
+{
+    public static readonly PipelineTemplate[] All =
+    [
+        new(
+            "gitlab",
+            [".gitlab-ci.yml"],
+            ".gitlab/spof.yml",
+            "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml, and set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK."
+        ),
+        new(
+            "azure",
+            ["azure-pipelines.yml", "azure-pipelines.yaml", ".azure-pipelines"],
+            ".azure-pipelines/spof.yml",
+            "Add '- template: /.azure-pipelines/spof.yml' to the jobs of a pipeline."
+        ),
+        new("github", [".github"], ".github/workflows/spof.yml", "The workflow scans and comments on pull requests."),
+    ];
+
+    /// <summary>Returns the text of the pipeline.</summary>
+    /// <param name="scannedPath">The folder or project to scan, relative to the root.</param>
+    /// <param name="restores">True if the pipeline restores packages, and so runs the MSBuild code of a pull request.</param>
+    /// <param name="defaultBranch">The default branch of the repository; null if it is unknown.</param>
+    public string Render(string scannedPath, bool restores, string? defaultBranch)
+    {
+        var text = Templates.Read(restores && Name == "github" ? "github/spof-restore.yml" : $"{Name}/spof.yml");
+        if (restores)
+        {
+            text = text.Replace("default: false", "default: true", StringComparison.Ordinal)
+                .Replace("RESTORE_PACKAGES: \"false\"", "RESTORE_PACKAGES: \"true\"", StringComparison.Ordinal);
+        }
+
+        if (defaultBranch is not (null or "main" or "master"))
+        {
+            text = text.Replace(
+                "[main, master]",
+                $"[main, master, {SettingEntry.Quote(defaultBranch)}]",
+                StringComparison.Ordinal
+            );
+        }
+
+        // Each CI system expands expressions that start with a dollar sign, even in quotes. The scripts decode the path.
+        var path = scannedPath.Replace("%", "%25", StringComparison.Ordinal).Replace("$", "%24", StringComparison.Ordinal);
+        var quoted = path.All(char.IsAscii) ? $"\"{JsonEncodedText.Encode(path)}\"" : SettingEntry.Quote(path);
+        return text.Replace(": \".\"", $": {quoted}", StringComparison.Ordinal);
+    }
+}
