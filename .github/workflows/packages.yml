@@ -18,7 +18,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 10.x }
       - run: dotnet pack -o artifacts/packages
-      # The packages for musl stay, because the Native AOT builds for Linux require glibc.
+      # The package for musl stays, because the Native AOT builds for Linux require glibc.
       - run: rm artifacts/packages/SpofAnalyzers.Tool.{linux-x64,linux-arm64,osx,win}*
       - uses: actions/upload-artifact@v6
         with: { name: portable, path: artifacts/packages }

@@ -123,7 +123,7 @@ class Edits:
         paths = {Path(item["chain"][0]["at"]["path"]) for item in warnings}
         for path in sorted(path for path in paths if path.suffix == ".cs" and (self._root / path).is_file()):
             yield Change("harmless: moved file", str(path), functools.partial(_move_file, path))
-            if path.stem != "Program" and re.search(rf"class {re.escape(path.stem)}\b", read_text(self._root / path)):
+            if path.stem not in ("Program", "Extensions") and re.search(rf"class {re.escape(path.stem)}\b", read_text(self._root / path)):
                 yield Change("harmless: renamed class", str(path), functools.partial(_rename_class, path))
 
 

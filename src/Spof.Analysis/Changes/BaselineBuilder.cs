@@ -40,7 +40,7 @@ public static class BaselineBuilder
             [
                 .. system
                     .Projects.SelectMany(p => p.Dependencies)
-                    .Where(d => d.Resilience?.HasRetry == true)
+                    .Where(d => d.Resilience is { HasRetry: not false })
                     .Select(d => d.Id)
                     .Distinct(),
             ],

@@ -1,5 +1,3 @@
-using Spof.Shared;
-
 namespace Spof.Analysis.Changes;
 
 /// <summary>Separates the settings that decide what fails the gate from those that state facts about the system.</summary>

@@ -177,6 +177,7 @@ internal sealed class TargetState
             Instances = component.Instances.Min,
             MaxInstances = component.Instances.Max,
             HasPersistentVolume = component.HasPersistentVolume,
+            VolumePaths = component.VolumePaths,
             IsRestarted = component.Repair == SelfHealingPolicy.Unknown ? null : component.Repair != SelfHealingPolicy.None,
             IsPartlyStopped = component.Unknowns.Any(u => u is { What: UnknownFact.RunningSubject, At: not null }),
             IsRedundancyKnown = OutcomeRelevantValues.Enumerate([component], []).All(missing => missing is null),

@@ -79,7 +79,12 @@ internal static class SeverityPolicy
 
         // A comparison guards every deployment that may be production, so that guess does not count.
         var guesses = finding.Premises.Where(premise => premise.IsOpen).Select(premise => premise.Kind).Distinct();
-        var isCertain = finding.Basis < PremiseBasis.Guessed || guesses.SequenceEqual([PremiseKind.Production]);
+
+        // The manifests add only the count to a finding about instances, and the change did not add their guesses.
+        var isCertain =
+            finding.Basis < PremiseBasis.Guessed
+            || guesses.SequenceEqual([PremiseKind.Production])
+            || (finding.Rule.IsAboutInstances && !guesses.Any());
         return finding is { Level: FindingLevel.Warning, Acceptance: null } && isHarmful && isCertain && !isConfigured
             ? SetLevel(finding, FindingLevel.Error, "the change adds it, and it does harm while nothing is down")
             : finding;

@@ -89,6 +89,7 @@ internal static partial class ComponentFactory
             Repair = workload.Repair,
             Relocation = workload.Relocation,
             HasPersistentVolume = hasPersistentVolume,
+            VolumePaths = [.. workload.Volumes.Where(v => v.CanHoldPersistentData).Select(v => v.MountPath?.TrimEnd('/') ?? "")],
             SharedResources = [.. GetSharedResources(workload)],
             RequiredObjects = workload.RequiredObjects.IsEmpty ? null : workload.RequiredObjects,
             Projects = [.. projects.Select(p => p.Id)],

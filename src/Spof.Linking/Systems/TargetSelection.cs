@@ -191,6 +191,7 @@ internal sealed class TargetSelection
 
         bool IsUnlikely(DeploymentCandidate other) =>
             other.IsNamedAfterOtherEnvironment
+            || other.Target is { IsVariant: true, Kind.IsApplicationModel: true }
             || other.Purpose > _analyzedPurpose
             || (AnalyzedDeployments.All(HasProductionValues) && !HasProductionValues(other))
             || (isDeployedByTool && other.Target.SelectionBasis == PremiseBasis.Guessed);

@@ -27,7 +27,7 @@ public sealed record Baseline(
     /// <summary>The IDs of the reasons why the result was inconclusive.</summary>
     public ImmutableArray<string> Gaps { get; init; } = [];
 
-    /// <summary>The IDs of the clients in the code that retry their calls.</summary>
+    /// <summary>The IDs of the clients in the code that retry their calls, or may do so.</summary>
     public ImmutableArray<string> RetryingClients { get; init; } = [];
 
     /// <summary>
@@ -121,6 +121,9 @@ public sealed record BaselineComponent
 
     /// <summary>Whether its instances have a persistent volume; null if it is unknown or not recorded.</summary>
     public bool? HasPersistentVolume { get; init; }
+
+    /// <summary>The <see cref="Component.VolumePaths"/>; empty if they are not recorded.</summary>
+    public ImmutableArray<string> VolumePaths { get; init; } = [];
 
     /// <summary>Whether the platform restarts an instance that exits; null if it is unknown or not recorded.</summary>
     public bool? IsRestarted { get; init; }

@@ -173,6 +173,10 @@ public sealed record Component
     /// <summary>Whether its instances have a persistent volume; null if the manifest does not show it.</summary>
     public bool? HasPersistentVolume { get; init; }
 
+    /// <summary>The mount paths of its persistent volumes, with an empty one for each that is unknown. Results do not store them.</summary>
+    [JsonIgnore]
+    public ImmutableArray<string> VolumePaths { get; init; } = [];
+
     /// <summary>The images, configuration and secrets that all instances share.</summary>
     public ImmutableArray<SharedWorkloadResource> SharedResources { get; init; } = [];
 

@@ -27,7 +27,9 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
         };
 
     private static ChangeFinding? FindLostVolume(BaselineComponent earlier, ComponentState current) =>
-        earlier is { HasPersistentVolume: true } && current.Facts.HasPersistentVolume == false && current.Facts.Kind.IsStore()
+        earlier is { HasPersistentVolume: true }
+        && current.Facts.Kind.IsStore()
+        && (current.Facts.HasPersistentVolume == false || HasOnlyOtherVolumes(earlier, current.Facts))
             ? Create(
                 RuleIds.ChangeRemovesRedundancy,
                 current,
@@ -36,6 +38,17 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
                 "Restore the volume, or accept the risk."
             )
             : null;
+
+    /// <summary>Returns true if both have volumes, but none is mounted in, at or above an earlier path.</summary>
+    private static bool HasOnlyOtherVolumes(BaselineComponent earlier, BaselineComponent current)
+    {
+        var overlaps =
+            from before in earlier.VolumePaths
+            from now in current.VolumePaths
+            select $"{before}/".StartsWith($"{now}/", StringComparison.Ordinal)
+                || now.StartsWith($"{before}/", StringComparison.Ordinal);
+        return !overlaps.DefaultIfEmpty(true).Contains(true);
+    }
 
     private static ChangeFinding? FindLostRestart(BaselineComponent earlier, ComponentState current) =>
         earlier is { IsRestarted: true } && current.Facts.IsRestarted == false

@@ -17,7 +17,7 @@ internal sealed class LostProtectionFindings(
 
     private readonly UseIndex _uses = new(diff.System);
 
-    /// <summary>Returns an error for each loss that causes a new warning, and a warning for the other lost retries.</summary>
+    /// <summary>Returns a finding for each loss. It is an error, unless the client now has a note.</summary>
     public IEnumerable<ChangeFinding> FindAll()
     {
         var reported = FindLossesWithFinding().ToList();
@@ -36,10 +36,7 @@ internal sealed class LostProtectionFindings(
             where client is { Resilience.HasRetry: false, Evidence.IsEmpty: false }
             where diff.Baseline.RetryingClients.Contains(client.Id) && calledIds.Contains(client.Id)
             let problem = DescribeLostRetries(client.Name)
-            select new ChangeFinding(RuleIds.ChangeRemovesRedundancy, client.Id, client.Name, problem, Fix, client.Evidence)
-            {
-                IsMinor = true,
-            };
+            select new ChangeFinding(RuleIds.ChangeRemovesRedundancy, client.Id, client.Name, problem, Fix, client.Evidence);
     }
 
     private static string DescribeLostRetries(string client) =>

@@ -31,6 +31,29 @@ public sealed class GuardedDeploymentTests : IDisposable
         Assert.Equal(isAsked, text.Contains("Which deployment is production?", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task The_run_mode_of_an_AppHost_is_not_guarded()
+    {
+        const string Host = """
+            var builder = DistributedApplication.CreateBuilder(args);
+            builder.AddProject<Projects.desk>("desk").WithExternalHttpEndpoints().WithReplicas(3);
+            builder.Build().Run();
+            """;
+        const string Project = """
+            <Project Sdk="Aspire.AppHost.Sdk/13.0.0"><ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup></Project>
+            """;
+        CreateProgram().AddFile("host/host.csproj", Project).AddFile("host/AppHost.cs", Host).WriteTo(_folder, "shop");
+        await ExternalPrograms.CommitAsync(_folder["shop"]);
+
+        Assert.Equal((0, 1), (await CompareAsync("1 : 3"), await CompareAsync("3 : 1")));
+
+        async Task<int> CompareAsync(string counts)
+        {
+            _folder.WithFile("shop/host/AppHost.cs", Host.Replace("(3)", $"(builder.ExecutionContext.IsRunMode ? {counts})"));
+            return (await ShopFixture.RunAsync("scan", _folder["shop"], "--since", "HEAD")).Code;
+        }
+    }
+
     [Theory]
     [InlineData("HEAD", "", 1)]
     [InlineData("HEAD", "targets: [k8s]", 0)]

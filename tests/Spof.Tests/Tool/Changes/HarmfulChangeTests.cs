@@ -95,6 +95,41 @@ public sealed class HarmfulChangeTests
     }
 
     [Fact]
+    public async Task A_new_record_in_memory_is_an_error_also_if_the_count_comes_from_an_unread_chart()
+    {
+        Assert.Equal(["SPOF4001"], GetNewErrors(await CompareAsync(Create(SmallSystemParts.Plain), Create(Routes))));
+
+        static SmallSystem Create(string routes) =>
+            new SmallSystem()
+                .AddProgram("desk", "", routes, Notes)
+                .AddFile(
+                    "chart/Chart.yaml",
+                    "{ apiVersion: v2, name: desk, version: 1.0.0, dependencies: [{ name: web, version: 1.0.0, repository: 'https://charts.example.com' }] }"
+                )
+                .AddFile("chart/values.yaml", "web: { image: acme/desk, replicas: 2 }");
+    }
+
+    [Theory]
+    [InlineData("AddStandardResilienceHandler()", """try { await client.GetAsync("/"); } catch { }""")]
+    [InlineData("AddPolicyHandler((_, _) => Policies.Get())", """await client.GetAsync("/");""")]
+    public async Task A_deleted_handler_is_an_error_also_if_it_was_not_read_or_the_caller_continues(string handler, string call)
+    {
+        Assert.Equal(["SPOF7072"], GetNewErrors(await CompareAsync(Create($".{handler}"), Create(""))));
+
+        SmallSystem Create(string protection) =>
+            new SmallSystem()
+                .AddProgram(
+                    "desk",
+                    $"""builder.Services.AddHttpClient("rates", http => http.BaseAddress = new(builder.Configuration["Rates"])){protection};""",
+                    $$"""app.MapGet("/", async (IHttpClientFactory clients) => { var client = clients.CreateClient("rates"); {{call}} });""",
+                    "",
+                    "Microsoft.Extensions.Http.Resilience",
+                    "Microsoft.Extensions.Http.Polly"
+                )
+                .Deploy("desk", 2);
+    }
+
+    [Fact]
     public async Task A_renamed_class_is_no_change() =>
         Assert.Empty((await CompareAsync(CreateNotes(1), CreateNotes(1, "Memos"))).Changes!.Findings);
 
@@ -118,6 +153,8 @@ public sealed class HarmfulChangeTests
 
     [Theory]
     [InlineData("""volumes: ["data:/var/lib/postgresql/data"]""", "", "SPOF7072")]
+    [InlineData("data:/var/lib/postgresql/data", "data:/import", "SPOF7072")]
+    [InlineData("data:/var/lib/postgresql/data", "data:/var/lib/postgresql", null)]
     [InlineData("restart: unless-stopped", "", "SPOF7072")]
     [InlineData("restart: unless-stopped", "restart: always", null)]
     [InlineData("Port=5432", "Port=5433", "SPOF7017")]

@@ -254,7 +254,7 @@ public sealed class OptionalProtectionTests
 
     [Theory]
     [InlineData("await mill.GetAsync();", FindingLevel.Error)]
-    [InlineData("try { await mill.GetAsync(); } catch (Exception error) { Console.WriteLine(error); }", FindingLevel.Warning)]
+    [InlineData("try { await mill.GetAsync(); } catch (Exception error) { Console.WriteLine(error); }", FindingLevel.Error)]
     [InlineData("await Task.Yield();", null)]
     public async Task Removed_retries_are_reported_once_if_the_client_is_called(string handler, FindingLevel? expected)
     {
