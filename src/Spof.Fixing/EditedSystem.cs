@@ -12,16 +12,20 @@ internal sealed class EditedSystem
 
     /// <summary>Creates the system as it was scanned, without edits.</summary>
     public EditedSystem(IRescanner scanner, EditableScan scan)
-        : this(scanner, scan, new(scanner.Root), []) { }
+        : this(scanner, scan, new(scanner.Root), [], scan.Assessment) { }
 
     private EditedSystem(
         IRescanner scanner,
         EditableScan scan,
         EditableFiles files,
-        ImmutableDictionary<string, string> textsByPath
-    ) => (_scanner, _scan, Files, _textsByPath) = (scanner, scan, files, textsByPath);
+        ImmutableDictionary<string, string> textsByPath,
+        Assessment unedited
+    ) => (_scanner, _scan, Files, _textsByPath, Unedited) = (scanner, scan, files, textsByPath, unedited);
 
     public Assessment Assessment => _scan.Assessment;
+
+    /// <summary>The result for the files as they are on disk.</summary>
+    public Assessment Unedited { get; }
 
     public EditableFiles Files { get; }
 
@@ -62,7 +66,7 @@ internal sealed class EditedSystem
         var texts = _textsByPath.SetItems(edit.Changes.Select(change => KeyValuePair.Create(change.Path, change.After)));
         var code = edit.ChangesCode ? null : _scan.Code;
         var scan = await CreateUnsavedFiles(texts).RunAsync(() => _scanner.ScanAsync(code, cancellationToken));
-        return new(_scanner, scan, Files, texts);
+        return new(_scanner, scan, Files, texts, Unedited);
     }
 
     /// <summary>Returns why an edit changes more than it should; null if it does not.</summary>

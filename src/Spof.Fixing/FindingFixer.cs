@@ -23,6 +23,9 @@ internal sealed record FixOptions
 
     /// <summary>True to also prepare the possible steps of a second instance that a manual step blocks.</summary>
     public bool PreparesBlockedSteps { get; init; }
+
+    /// <summary>The runs of <c>spof prove</c> that the present code passed with a second instance and a restart.</summary>
+    public IReadOnlyList<InstanceRun> PassedRuns { get; init; } = [];
 }
 
 /// <summary>The result of an attempt to fix a finding.</summary>
@@ -118,23 +121,57 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return null;
         }
 
+        if (prepared.Steps.Any(step => MustBeDeployedFirst(step.RemovedBlocker)))
+        {
+            return Confirm(prepared, isPreparation: true);
+        }
+
         prepared = await EnableAffinityAsync(prepared, component);
         var currentEdits = prepared.Steps.IsEmpty
             ? edits
             : await prepared.System.ProposeAsync(finding.TargetId!, component, EditKind.AddInstance);
-        var attempt = await TryEachAsync(prepared, currentEdits);
-        if (
-            attempt?.After is not { } scaledOut
-            || scaledOut.Selector.FindHostFinding(finding.TargetId!, component) is not { } sharedHost
-        )
+        foreach (var edit in currentEdits)
         {
-            return attempt;
+            if (
+                await ApplyAsync(prepared, edit) is { } scaledOut
+                && (Confirm(await SpreadAsync(scaledOut, component)) ?? Confirm(scaledOut)) is { } attempt
+            )
+            {
+                return attempt;
+            }
         }
 
-        var spread = await new FindingFixer(scaledOut, sharedHost, options, cancellationToken).FixAsync();
-        return spread.After is { } result
-            ? Confirm(new(result, attempt.Fix.Steps.AddRange(spread.Fix.Steps))) ?? attempt
-            : attempt;
+        return null;
+    }
+
+    /// <summary>The old code has no pending migration, so it can run twice until the lock is deployed.</summary>
+    private static bool MustBeDeployedFirst(ScaleOutBlocker? blocker) => blocker is { Kind: not ScaleOutBlockerKind.Migration };
+
+    /// <summary>Returns why a second instance must wait for the release of code that other edits change; null if it need not.</summary>
+    private Refusal? FindUnreleasedCode(EditedSystem after)
+    {
+        var ids = new EditProof(start.Assessment, after.Assessment).FindScaledOutComponents().Select(component => component.Id);
+        var released = start.Unedited.System;
+        return
+            released
+                .AnalyzedTargets.SelectMany(target => target.Components)
+                .IntersectBy(ids, component => component.Id)
+                .FirstOrDefault(component =>
+                    new ScaleOutCheck(released).FindObstacles(component).Any(obstacle => MustBeDeployedFirst(obstacle.Blocker))
+                )
+                is { } waiting
+            ? new(
+                $"Deploy the changed code with one instance first. Then run 'spof prove {waiting.Name}' and 'spof fix {waiting.Name}' to raise the count."
+            )
+            : null;
+    }
+
+    private async Task<Progress> SpreadAsync(Progress progress, Component component)
+    {
+        var spread = progress.System.Selector.FindHostFinding(finding.TargetId!, component) is { } sharedHost
+            ? await new FindingFixer(progress.System, sharedHost, options, cancellationToken).FixAsync()
+            : null;
+        return spread?.After is { } result ? new(result, progress.Steps.AddRange(spread.Fix.Steps)) : progress;
     }
 
     private async Task<Progress> EnableAffinityAsync(Progress progress, Component component)
@@ -265,7 +302,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         var proof = new EditProof(progress.System.Assessment, after.Assessment);
         if (proof.FindScaledOutComponents().ToList() is [_, ..] scaledOut)
         {
-            edit = ScaleOutRemarks.Add(edit, new(after.Assessment.System), scaledOut, progress.Steps);
+            edit = ScaleOutRemarks.Add(edit, new(after.Assessment.System), scaledOut, progress.Steps, options.PassedRuns);
         }
 
         var next = new Progress(after, progress.Steps.Add(edit));
@@ -280,10 +317,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     }
 
     /// <summary>Returns the fix if its steps resolve the finding without harm; otherwise null.</summary>
-    private FixAttempt? Confirm(Progress progress)
+    /// <param name="progress">The steps.</param>
+    /// <param name="isPreparation">True if they only remove obstacles, and a later run resolves the finding.</param>
+    private FixAttempt? Confirm(Progress progress, bool isPreparation = false)
     {
         var proof = new EditProof(start.Assessment, progress.System.Assessment);
-        if (!proof.IsResolved(finding))
+        if (!isPreparation && !proof.IsResolved(finding))
         {
             return null;
         }
@@ -292,12 +331,15 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         var fix = new FindingFix(finding, FixStatus.Fixable)
         {
             Steps = progress.Steps,
-            Resolves = [finding, .. others],
+            Resolves = isPreparation ? [.. others] : [finding, .. others],
             Assumption = PremisePolicy.FindRiskOfFix(finding) is { } premise
                 ? $"The edit assumes that {premise.Statement}."
                 : null,
         };
-        if ((proof.FindHarm(finding) ?? FindMissingConsent(fix) ?? FindSecretInPatch(fix)) is not { } refusal)
+        if (
+            (proof.FindHarm(finding) ?? FindUnreleasedCode(progress.System) ?? FindMissingConsent(fix) ?? FindSecretInPatch(fix))
+            is not { } refusal
+        )
         {
             return new(fix, progress.System);
         }

@@ -10,19 +10,20 @@ internal static class ScaleOutRemarks
         "The scanned code was searched for state, keys, sessions, hubs, timers and startup migrations. "
         + "Each instance has its own memory caches and rate limits.";
 
-    private const string UntestedText =
-        "A scan cannot show that two instances work together. Try them in a test environment first.";
+    private const string UntestedText = "A scan cannot show that two instances work together. Test that with 'spof prove'.";
 
-    /// <summary>Returns an edit that adds an instance, with what was checked. It is unsafe for every C# program.</summary>
+    /// <summary>Returns an edit that adds an instance, with what was checked. For a C# program, it is unsafe unless a run has tested it.</summary>
     /// <param name="edit">The edit.</param>
     /// <param name="check">The check of the system after the edit.</param>
     /// <param name="components">The components that it gives a second instance.</param>
     /// <param name="earlierSteps">The edits that prepare them.</param>
+    /// <param name="passedRuns">The runs that the code on disk has passed.</param>
     public static ProposedEdit Add(
         ProposedEdit edit,
         ScaleOutCheck check,
         List<Component> components,
-        ImmutableArray<ProposedEdit> earlierSteps
+        ImmutableArray<ProposedEdit> earlierSteps,
+        IReadOnlyList<InstanceRun> passedRuns
     )
     {
         List<string?> reasons = [edit.UnsafeReason];
@@ -31,24 +32,21 @@ internal static class ScaleOutRemarks
             reasons.Add("A comment may explain why it has at most one replica.");
         }
 
-        // The old code has no pending migration, so it can run twice until the lock is deployed.
-        if (earlierSteps.Any(step => step.RemovedBlocker is { Kind: not ScaleOutBlockerKind.Migration }))
-        {
-            reasons.Add("Deploy the code with one instance first, and raise the count afterwards.");
-        }
-
         // Affinity is the only earlier step in a manifest.
         var hasAffinity = earlierSteps.Any(step => !step.ChangesCode);
         var removed = earlierSteps.Select(step => step.RemovedBlocker).OfType<ScaleOutBlocker>().ToList();
-        reasons.AddRange(components.SelectMany(component => check.DescribeUnchecked(component, removed, hasAffinity)));
+        var projectIds = components.SelectMany(component => component.Projects).Distinct().ToList();
+        var runs = passedRuns.Where(run => removed.Count == 0 && projectIds.Contains(run.Project)).ToList();
+        var isTested = runs.Count == projectIds.Count;
+        reasons.AddRange(components.SelectMany(component => check.DescribeUnchecked(component, removed, hasAffinity, runs)));
         var doubts = string.Join(' ', reasons.OfType<string>().Distinct());
-        var isProgram = components.Exists(component => !component.Projects.IsEmpty);
-        var defaultReason = isProgram ? UntestedText : null;
+        var defaultReason = isTested ? null : UntestedText;
+        var tried = runs.Select(run => $"{run.Program} passed with a second instance and a restart: {run.Describe()}.");
         return edit with
         {
             AddsInstance = true,
             UnsafeReason = doubts.Length == 0 ? defaultReason : doubts,
-            Checked = isProgram ? CheckedText : null,
+            Checked = projectIds.Count > 0 ? string.Join(' ', tried.Prepend(CheckedText)) : null,
         };
     }
 

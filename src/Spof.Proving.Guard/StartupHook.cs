@@ -14,7 +14,7 @@ internal static class StartupHook
 
     public static void Initialize()
     {
-        Listeners = [new ConnectionGuard(), new SocketReporter()];
+        Listeners = [new ConnectionGuard(), new SocketReporter(), new ExceptionReporter()];
         new Thread(ExitWithParent) { IsBackground = true }.Start();
     }
 

@@ -97,7 +97,13 @@ internal sealed class ScaleOutCheck(SystemModel system)
     /// <param name="component">The component.</param>
     /// <param name="removed">The obstacles that edits have removed.</param>
     /// <param name="hasAffinity">True if an edit has enabled session affinity.</param>
-    public IEnumerable<string> DescribeUnchecked(Component component, List<ScaleOutBlocker> removed, bool hasAffinity)
+    /// <param name="passedRuns">The runs in which two instances of the present code have started together and given the same answers.</param>
+    public IEnumerable<string> DescribeUnchecked(
+        Component component,
+        List<ScaleOutBlocker> removed,
+        bool hasAffinity,
+        List<InstanceRun> passedRuns
+    )
     {
         if (component is { Projects.IsEmpty: true, Kind: ComponentKind.Workload })
         {
@@ -107,12 +113,13 @@ internal sealed class ScaleOutCheck(SystemModel system)
         var projects = _state.GetProjects(component);
         foreach (var program in projects.Where(project => component.Projects.Contains(project.Id)))
         {
-            foreach (var reason in DescribeUncheckedWork(program, removed))
+            var run = passedRuns.Find(passed => passed.Project == program.Id);
+            foreach (var reason in DescribeUncheckedWork(program, removed, isTested: run is not null))
             {
                 yield return reason;
             }
 
-            if (DescribeProcessLocalUses(program, projects) is [_, ..] uses)
+            if (DescribeProcessLocalUses(program, projects, hasTriedAllRoutes: run?.UntriedRoutes == 0) is [_, ..] uses)
             {
                 yield return $"Check that it does not rely on being the only process. It has {Phrases.FormatAll(uses)}.";
             }
@@ -153,7 +160,7 @@ internal sealed class ScaleOutCheck(SystemModel system)
     }
 
     /// <summary>Describes the work that each instance does without a request, and that no rule has recognized.</summary>
-    private IEnumerable<string> DescribeUncheckedWork(CodeProject program, List<ScaleOutBlocker> removed)
+    private IEnumerable<string> DescribeUncheckedWork(CodeProject program, List<ScaleOutBlocker> removed, bool isTested)
     {
         var entries = GetConfiguredEntries(program);
         if (
@@ -175,12 +182,21 @@ internal sealed class ScaleOutCheck(SystemModel system)
             yield return $"Each instance runs {Phrases.FormatList(workers)}. Check that this repeats no work.";
         }
 
+        if (
+            isTested
+            && entries.Where(entry => entry.Kind.IsBackground()).Select(GetTypeName).Except(workers).ToList() is [_, ..] untried
+        )
+        {
+            yield return $"The run did not exercise {Phrases.FormatList(untried)}.";
+        }
+
         var startupWrite = entries
             .Where(entry => entry.Kind == EntryKind.Startup)
             .SelectMany(entry => entry.Needs)
             .FirstOrDefault(call => MayWrite(call) && !call.IsLibraryUse && IsDatabase(call));
         if (
-            startupWrite is { Chain: [.., var write] }
+            !isTested
+            && startupWrite is { Chain: [.., var write] }
             && !removed.Exists(blocker => blocker.Kind == ScaleOutBlockerKind.Migration)
         )
         {
@@ -188,11 +204,12 @@ internal sealed class ScaleOutCheck(SystemModel system)
         }
     }
 
-    private static string[] DescribeProcessLocalUses(CodeProject program, CodeProject[] projects) =>
+    private static string[] DescribeProcessLocalUses(CodeProject program, CodeProject[] projects, bool hasTriedAllRoutes) =>
         [
             .. projects
                 .SelectMany(project => project.ProcessLocalUses)
                 .Where(use => program.ReachedCode.FindRange(use.At) is not { IsDead: true })
+                .Where(use => !(hasTriedAllRoutes && use.IsRequestMemory))
                 .DistinctBy(use => use.Description)
                 .Select(use => $"{use.Description} ({use.At})"),
         ];

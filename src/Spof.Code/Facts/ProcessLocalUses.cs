@@ -13,6 +13,9 @@ namespace Spof.Code.Facts;
 /// </summary>
 internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
+    public const string SharedMemory = "memory that requests share";
+    public const string Cache = "a memory cache that does more than save a read";
+
     /// <summary>More than one use of a kind is kept, because a program may not run all code of a library.</summary>
     private const int MaxUsesOfKind = 8;
 
@@ -42,13 +45,10 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             .. Describe("a write outside requests", FindDetachedWork().Where(MayWrite).Select(work => work.Syntax)),
             .. Describe("a local file", FindFileWrites().Where(write => !IsTemporary(write))),
             .. Describe("a database file", FindEmbeddedDatabases()),
-            .. Describe(
-                "a memory cache that does more than save a read",
-                FindCacheCalls().Where(IsMoreThanReadThrough).Select(call => call.Syntax)
-            ),
+            .. Describe(Cache, FindCacheCalls().Where(IsMoreThanReadThrough).Select(call => call.Syntax)),
             .. LocalFeatures.SelectMany(feature => Describe(feature.Description, FindFeature(feature.Name))),
             .. Describe("a setting that it changes", FindChangedSettings()),
-            .. Describe("memory that requests share", new SharedMemoryFinder(context, trees, cancellationToken).Find()),
+            .. Describe(SharedMemory, new SharedMemoryFinder(context, trees, cancellationToken).Find()),
         ];
 
     private static bool SendsChange(IOperation operation) =>

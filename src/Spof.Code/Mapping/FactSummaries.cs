@@ -17,7 +17,11 @@ internal static class FactSummaries
                 .. from use in facts.ProcessLocalUses
                 let evidence = ToEvidence(use.Location)
                 where evidence is not null
-                select new ProcessLocalUse(use.Description, evidence.At),
+                select new ProcessLocalUse(
+                    use.Description,
+                    evidence.At,
+                    use.Description is Facts.ProcessLocalUses.SharedMemory or Facts.ProcessLocalUses.Cache
+                ),
             ],
             CandidateCallCount = facts.CandidateCallCount,
             BoundCallCount = facts.BoundCallCount,

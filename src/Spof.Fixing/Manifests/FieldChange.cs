@@ -11,7 +11,7 @@ internal sealed record FieldChange(string[] Path, Value Value)
     /// <summary>Gets the sibling key before which a missing field is inserted; null to insert it last.</summary>
     public string? NextKey { get; init; }
 
-    /// <summary>Gets the name of the Helm value that turns on a field that is added to a shared template; null for none.</summary>
+    /// <summary>Gets the name of the Helm value that turns on a field that is added to a template; null for none.</summary>
     public string? HelmSwitch { get; init; }
 
     /// <summary>Gets the sibling key that the field replaces; null for none.</summary>

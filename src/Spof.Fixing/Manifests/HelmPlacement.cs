@@ -192,21 +192,19 @@ internal sealed partial class HelmPlacement(
         }
 
         var template = new TemplateInsertion(item, change, next);
-        IEnumerable<TextEdit[]> unconditional =
-        [
-            [template.Insert(condition: null)],
-        ];
         if (change.HelmSwitch is not { } name)
         {
-            return unconditional;
+            return
+            [
+                [template.Insert(condition: null)],
+            ];
         }
 
         var reference = scopes.Count > 0 ? GetValueReferenceRegex().Match(ReadLine(replicas!.At)) : Match.Empty;
         var (expression, switchScopes) = reference.Success ? (reference.Groups["scope"].Value, scopes) : ("$.Values", rootScopes);
-        var conditional = switchScopes
+        return switchScopes
             .SelectMany(scope => SetValue([.. scope, name], true, previous: false))
             .Select(edits => edits.Append(template.Insert($"{expression}.{name}")).ToArray());
-        return unconditional.Concat(conditional);
     }
 
     /// <summary>

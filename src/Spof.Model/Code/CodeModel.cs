@@ -522,7 +522,8 @@ public enum UsagePhases
 /// <summary>Represents code that may rely on being the only process, although no rule reports it.</summary>
 /// <param name="Description">A noun phrase with its article, such as "a timer".</param>
 /// <param name="At">The start of the code.</param>
-public sealed record ProcessLocalUse(string Description, SourcePosition At);
+/// <param name="IsRequestMemory">True for memory that requests write and read, so that their answers show it.</param>
+public sealed record ProcessLocalUse(string Description, SourcePosition At, bool IsRequestMemory);
 
 /// <summary>Represents state that exists only in the memory of one process.</summary>
 /// <param name="Id">The logical id: <c>code:&lt;assembly&gt;/&lt;type&gt;</c>.</param>

@@ -19,7 +19,7 @@ public sealed record FindingFix(Finding Finding, FixStatus Status)
     /// <summary>The edits in the order in which they apply. Unless the finding is fixable, they are only shown.</summary>
     public ImmutableArray<ProposedEdit> Steps { get; init; } = [];
 
-    /// <summary>The findings that the edits resolve, starting with <see cref="Finding"/>; empty unless it is fixable.</summary>
+    /// <summary>The findings that the edits resolve, starting with <see cref="Finding"/> unless they only prepare that; empty unless it is fixable.</summary>
     public ImmutableArray<Finding> Resolves { get; init; } = [];
 
     /// <summary>The reason why no edit is made; null if the finding is fixable or no edit is known.</summary>
@@ -30,6 +30,9 @@ public sealed record FindingFix(Finding Finding, FixStatus Status)
 
     /// <summary>The guess on which the edits rely, as a sentence; null if there is none.</summary>
     public string? Assumption { get; init; }
+
+    /// <summary>True if the steps only remove obstacles. They must be deployed before a later run resolves the finding.</summary>
+    public bool IsPreparation => Status == FixStatus.Fixable && !Resolves.Contains(Finding);
 
     /// <summary>True if a step is unsafe, or if the edits rely on a guess.</summary>
     public bool NeedsConsent => Assumption is not null || Steps.Any(step => step.UnsafeReason is not null);

@@ -20,6 +20,12 @@ public enum ProofPhase
 
     /// <summary>The dependency is available again.</summary>
     Recovery,
+
+    /// <summary>A second copy of the program starts with the first, and gets the same GET requests.</summary>
+    SecondInstance,
+
+    /// <summary>A fresh copy of the program replaces the first.</summary>
+    Restart,
 }
 
 /// <summary>Specifies what a scan predicts for a route or program.</summary>
@@ -68,6 +74,9 @@ public sealed record Outcome(OutcomeKind Kind, string Description, double Second
     /// <summary>True if a startup or recovery failed because the process ended.</summary>
     public bool HasExited { get; init; }
 
+    /// <summary>For a server error without an outage, the type and masked message of its exception; otherwise null.</summary>
+    public string? Exception { get; init; }
+
     public bool IsSuccess => Kind == OutcomeKind.Succeeded;
 
     /// <summary>True if the program refused the request because of a rate limit, which says nothing about an outage.</summary>
@@ -98,7 +107,7 @@ public enum CallFrequency
 }
 
 /// <summary>A prediction of the scan about one route or program during one outage, with the result of its test.</summary>
-/// <param name="Dependency">The name of the unavailable component.</param>
+/// <param name="Dependency">The name of the unavailable component; for a second instance or a restart, that of the program.</param>
 /// <param name="Program">The name of the service.</param>
 /// <param name="Subject">The route, consumer or job, or <see cref="StartupSubject"/> or <see cref="ProcessSubject"/>.</param>
 /// <param name="Phase">The situation.</param>
@@ -133,6 +142,15 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
 
     /// <summary>The location of the request in an <c>.http</c> file; null for a default request.</summary>
     public SourcePosition? RequestAt { get; init; }
+
+    /// <summary>The state in the scan that explains why two copies differ; null if there is none.</summary>
+    public LocalState? Cause { get; init; }
+
+    /// <summary>The route of the user's write whose effect another copy lacks; null if none is known.</summary>
+    public string? Write { get; init; }
+
+    /// <summary>True if it is about a second instance or a restart, and not about an outage.</summary>
+    public bool IsAboutInstances => Phase is ProofPhase.SecondInstance or ProofPhase.Restart;
 
     /// <summary>True if an outcome decided the claim.</summary>
     public bool IsDecided => Verdict is not (ClaimVerdict.NotTested or ClaimVerdict.Unanswered);
@@ -180,8 +198,17 @@ public sealed record ProofResult(
     /// <summary>The number of the tested routes that failed during a short outage in the previous run, by dependency.</summary>
     public ImmutableDictionary<string, int> EarlierShortOutageFailures { get; init; } = [];
 
+    /// <summary>What the tests of a second instance and a restart have tried, for each program.</summary>
+    public ImmutableArray<InstanceRun> InstanceRuns { get; init; } = [];
+
     /// <summary>The names of the programs that crashed, or did not listen, before any outage.</summary>
     public ImmutableArray<string> CrashedPrograms { get; init; } = [];
+
+    /// <summary>Returns true if the user's requests worked, routes of a program were compared, and its copies started and did not differ.</summary>
+    public bool HasPassed(InstanceRun run) =>
+        run.ComparedRoutes > 0
+        && FindBrokenRequest() is null
+        && !Claims.Any(claim => claim.Program == run.Program && claim is { IsAboutInstances: true, Outcome.IsSuccess: false });
 
     /// <summary>Returns why the run proves too little, as a sentence; null if it is conclusive.</summary>
     /// <param name="isTraceOnly">True if the run had no outages.</param>
@@ -192,7 +219,7 @@ public sealed record ProofResult(
             return $"{Phrases.FormatList(CrashedPrograms)} did not keep running without an outage.";
         }
 
-        if (Traces.FirstOrDefault(trace => trace is { RequestAt: not null, Outcome.IsSuccess: false }) is { } broken)
+        if (FindBrokenRequest() is { } broken)
         {
             return $"The request at {broken.RequestAt} fails without an outage.";
         }
@@ -202,12 +229,20 @@ public sealed record ProofResult(
             return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";
         }
 
-        if (!Claims.Any(claim => claim.IsDecided))
+        var outageClaims = Claims.RemoveAll(claim => claim.IsAboutInstances);
+        if (outageClaims.IsEmpty && !InstanceRuns.IsEmpty)
+        {
+            return InstanceRuns.All(run => run.ComparedRoutes > 0)
+                ? null
+                : "No GET route of a program could be compared. Write a request that reads what the others write.";
+        }
+
+        if (!outageClaims.Any(claim => claim.IsDecided))
         {
             return "No claim was tested.";
         }
 
-        var untested = Claims
+        var untested = outageClaims
             .GroupBy(claim => claim.Dependency)
             .Where(HasOnlyUntestedRoutes)
             .Select(claims => claims.Key)
@@ -223,6 +258,9 @@ public sealed record ProofResult(
             ? null
             : "Each request that may call a dependency fails without an outage.";
     }
+
+    private RequestTrace? FindBrokenRequest() =>
+        Traces.FirstOrDefault(trace => trace is { RequestAt: not null, Outcome.IsSuccess: false });
 
     /// <summary>Probes, the start, and routes that work without calling the dependency say nothing about the routes that call it.</summary>
     private static bool HasOnlyUntestedRoutes(IEnumerable<Claim> claims)
@@ -247,6 +285,8 @@ public static class ProofPhaseExtensions
             ProofPhase.Silent => "silent",
             ProofPhase.RefusedAtStartup => "refused at startup",
             ProofPhase.SilentAtStartup => "silent at startup",
+            ProofPhase.SecondInstance => "second instance",
+            ProofPhase.Restart => "restart",
             _ => "recovery",
         };
 }

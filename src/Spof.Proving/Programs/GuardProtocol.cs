@@ -18,6 +18,9 @@ internal static class GuardProtocol
     /// <summary>The start of the line on standard error that names an endpoint to which the program connects.</summary>
     public const string ConnectingPrefix = "spof found a connection to ";
 
+    /// <summary>The start of the line on standard error that has the type and message of an exception in a request.</summary>
+    public const string ExceptionPrefix = "spof found an exception in a request: ";
+
     /// <summary>The line on standard error that follows the start of the web server.</summary>
     public const string ServerReady = "spof found the web server ready";
 }

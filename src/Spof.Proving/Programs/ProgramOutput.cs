@@ -5,7 +5,7 @@ using Spof.Shared;
 
 namespace Spof.Proving.Programs;
 
-/// <summary>Reads the output of one process. It keeps only the lines that tell where it listens and connects, and why it ended.</summary>
+/// <summary>Reads the output of one process. It keeps only the lines that tell where it listens and connects, and why it ended or failed.</summary>
 internal sealed partial class ProgramOutput(LocalConfiguration configuration)
 {
     private const string UnhandledExceptionPrefix = "Unhandled exception. ";
@@ -18,6 +18,7 @@ internal sealed partial class ProgramOutput(LocalConfiguration configuration)
     private string? _unhandledException;
     private string? _innerException;
     private string? _lastException;
+    private string? _requestException;
     private string? _firstError;
     private int? _firstPort;
     private bool _isServerReady;
@@ -58,6 +59,10 @@ internal sealed partial class ProgramOutput(LocalConfiguration configuration)
                 var isValid = IPEndPoint.TryParse(line[GuardProtocol.ConnectingPrefix.Length..], out var destination);
                 _destinations = isValid ? _destinations.Add(destination!) : _destinations;
             }
+            else if (isError && line.StartsWith(GuardProtocol.ExceptionPrefix, StringComparison.Ordinal))
+            {
+                _requestException = line[GuardProtocol.ExceptionPrefix.Length..];
+            }
             else if (isError && line == GuardProtocol.ServerReady)
             {
                 _isServerReady = true;
@@ -82,6 +87,21 @@ internal sealed partial class ProgramOutput(LocalConfiguration configuration)
             {
                 _firstError ??= line;
             }
+        }
+    }
+
+    /// <summary>Returns the last exception of a request since the previous call, without secrets; null if there is none.</summary>
+    /// <param name="secrets">Further texts to mask, such as the values of headers.</param>
+    public string? TakeRequestException(IEnumerable<string> secrets)
+    {
+        lock (_lock)
+        {
+            (var exception, _requestException) = (_requestException, null);
+            return exception is null
+                ? null
+                : Format(
+                    secrets.Aggregate(exception, (text, secret) => text.Replace(secret, Redaction.Mask, StringComparison.Ordinal))
+                );
         }
     }
 

@@ -28,6 +28,9 @@ internal sealed class RunningProgram(
 
     public PlannedProgram Plan => plan;
 
+    /// <summary>Gets the folder in which it runs. By default, that is the folder of its project.</summary>
+    public string? WorkingFolder { get; init; } = Path.GetDirectoryName(plan.ProjectFile);
+
     /// <summary>Gets the endpoint on which it listens. That is the assigned one, unless its code sets another.</summary>
     public IPEndPoint EndPoint { get; private set; } = endPoint;
 
@@ -53,6 +56,9 @@ internal sealed class RunningProgram(
     /// <summary>Describes the end of a process that has exited.</summary>
     public string DescribeExit() => _process is null ? "was stopped" : _output.DescribeExit(_process.ExitCode, _hasStarted);
 
+    /// <inheritdoc cref="ProgramOutput.TakeRequestException"/>
+    public string? TakeRequestException(IEnumerable<string> secrets) => _output.TakeRequestException(secrets);
+
     /// <summary>Returns the outcome of a step in which the process has exited.</summary>
     public Outcome CreateExitOutcome(double seconds) => new(OutcomeKind.Failed, DescribeExit(), seconds) { HasExited = true };
 
@@ -72,7 +78,7 @@ internal sealed class RunningProgram(
         Dispose();
         var start = new ProcessStartInfo(command[0], command[1..])
         {
-            WorkingDirectory = Path.GetDirectoryName(plan.ProjectFile),
+            WorkingDirectory = WorkingFolder,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,

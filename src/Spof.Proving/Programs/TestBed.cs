@@ -12,6 +12,7 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     private readonly Stack<IDisposable> _resources = [];
     private readonly List<(PlannedProgram Caller, PlannedConnection Connection, Relay Relay)> _relays = [];
     private readonly List<RunningProgram> _programs = [];
+    private readonly Dictionary<PlannedProgram, Func<ProgramImage, RunningProgram>> _copyFactories = [];
     private readonly ConcurrentDictionary<string, bool> _blockedCalls = new();
     private Dictionary<PlannedDependency, StubServer> _stubs = [];
 
@@ -62,6 +63,16 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
             var variables = environment.CreateVariables(program, endPoint, proxy.EndPoint, redirects);
             var command = environment.CreateCommand(dotnet, assemblies[program]);
             _programs.Add(Own(new RunningProgram(program, command, endPoint, variables)));
+            _copyFactories[program] = image =>
+            {
+                var (assembly, folders) = image.CreateCopy();
+                var ownEndPoint = FindFreeEndPoint();
+                var ownVariables = environment.CreateVariables(program, ownEndPoint, proxy.EndPoint, [.. redirects, .. folders]);
+                return new(program, environment.CreateCommand(dotnet, assembly), ownEndPoint, ownVariables)
+                {
+                    WorkingFolder = Path.GetDirectoryName(assembly),
+                };
+            };
         }
 
         reservations.Values.ToList().ForEach(socket => socket.Dispose());
@@ -73,6 +84,21 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
     }
 
     public RunningProgram GetProcess(PlannedProgram program) => _programs.First(running => running.Plan == program);
+
+    /// <summary>Creates a further process of a program, with its own port and folders and the same relays. It is not started.</summary>
+    public RunningProgram CreateCopy(PlannedProgram program, ProgramImage image) => Own(_copyFactories[program](image));
+
+    /// <summary>Stops the process that serves a program, and sends its requests and calls to another one.</summary>
+    public void ReplaceProcess(RunningProgram replacement)
+    {
+        var current = GetProcess(replacement.Plan);
+        current.Dispose();
+        _programs[_programs.IndexOf(current)] = replacement;
+    }
+
+    /// <summary>Returns the relays through which a program calls its dependencies.</summary>
+    public List<Relay> GetRelaysOf(PlannedProgram caller) =>
+        [.. _relays.Where(item => item.Caller == caller).Select(item => item.Relay)];
 
     /// <summary>Returns the relays to a dependency, from one program or from all.</summary>
     public List<Relay> GetRelays(PlannedDependency dependency, PlannedProgram? caller = null) =>
@@ -107,12 +133,26 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
                     )
             );
 
+    /// <summary>Returns a resource, which is disposed with the test bed.</summary>
+    public T Own<T>(T resource)
+        where T : IDisposable
+    {
+        _resources.Push(resource);
+        return resource;
+    }
+
     public void Dispose()
     {
         while (_resources.TryPop(out var resource))
         {
             resource.Dispose();
         }
+    }
+
+    private static IPEndPoint FindFreeEndPoint()
+    {
+        using var socket = Loopback.Bind(Loopback.AnyPort);
+        return (IPEndPoint)socket.LocalEndPoint!;
     }
 
     private async Task<List<IPAddress>> ResolveAllowedHostsAsync(CancellationToken cancellationToken)
@@ -209,12 +249,5 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
 
         _blockedCalls[$"{caller.Name} called {url.IdnHost}, which was blocked because it is not loopback."] = true;
         return null;
-    }
-
-    private T Own<T>(T resource)
-        where T : IDisposable
-    {
-        _resources.Push(resource);
-        return resource;
     }
 }

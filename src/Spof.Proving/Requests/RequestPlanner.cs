@@ -22,6 +22,9 @@ internal sealed record PlannedRequest(RequestDefinition Definition, PlannedProgr
     public string RouteName =>
         Entry?.Name ?? $"{Definition.Method} {(IsDefault ? TextRedactor.Redact(Target) : "(unknown route)")}";
 
+    /// <summary>Gets a value indicating whether its method is GET or HEAD.</summary>
+    public bool IsRead => Definition.Method is "GET" or "HEAD";
+
     public ProbeKind Probe =>
         this switch
         {

@@ -8,6 +8,11 @@ using Spof.Proving.Planning;
 
 namespace Spof.Proving.Requests;
 
+/// <summary>Sends a prepared request to one copy of its program.</summary>
+/// <param name="copy">The endpoint of the copy.</param>
+/// <param name="hasCookies">False to leave out all cookies.</param>
+internal delegate Task<Answer> Query(IPEndPoint copy, bool hasCookies = true);
+
 /// <summary>Sends requests to the started programs. It follows no redirect and uses no proxy, so it stays on loopback.</summary>
 /// <param name="root">The repository, which contains the files that requests send.</param>
 /// <param name="getEndPoint">Returns the endpoint of a program.</param>
@@ -35,6 +40,37 @@ internal sealed class RequestSender(
     };
     private readonly ConcurrentDictionary<string, SavedResponse> _responses = new();
     private CookieCollection _cookies = [];
+
+    /// <summary>Gets a value indicating whether new cookies of any request of the user are kept, as a browser keeps a session.</summary>
+    public bool KeepsNewCookies { get; init; }
+
+    /// <summary>Gets the values of the headers and cookies, and the words in them, which no output may show.</summary>
+    public IEnumerable<string> Secrets =>
+        defaultHeaders
+            .Select(header => header.Value)
+            .Concat(_cookies.Select(cookie => cookie.Value))
+            .Select(value => value.Split(' ')[^1])
+            .Where(value => value.Length > 0);
+
+    /// <summary>Sends the <c>@before</c> requests to the program's present process. Returns null if one fails.</summary>
+    public async Task<Query?> PrepareQueryAsync(PlannedRequest request, CancellationToken cancellationToken)
+    {
+        var prepared = new VariableScope(_responses, _cookies);
+        if (await SendPreparationsAsync(request, prepared, cancellationToken) is not null)
+        {
+            return null;
+        }
+
+        // Behind a load balancer, all instances see the same host name. It may be part of a body.
+        var host = ("Host", $"{getEndPoint(request.Program)}");
+        var withHost = request with { Definition = request.Definition with { Headers = [.. request.Definition.Headers, host] } };
+        return async (copy, hasCookies) =>
+        {
+            var scope = prepared.Copy(hasCookies);
+            var outcome = await SendAsync(withHost, scope, PreparationLimit, cancellationToken, copy);
+            return Answer.Create(outcome, scope.LastResponse?.Body);
+        };
+    }
 
     /// <summary>Sends the <c>@before</c> requests for one repetition of a request. They need their dependencies.</summary>
     /// <returns>A function that sends the request itself, with a time limit.</returns>
@@ -97,6 +133,10 @@ internal sealed class RequestSender(
         {
             _cookies = scope.Cookies.GetAllCookies();
         }
+        else if (KeepsNewCookies && request.At is not null)
+        {
+            _cookies = [.. _cookies.UnionBy(scope.Cookies.GetAllCookies(), cookie => cookie.Name)];
+        }
     }
 
     /// <returns>The outcome of the first preparation that fails; null if all succeed.</returns>
@@ -127,7 +167,8 @@ internal sealed class RequestSender(
         PlannedRequest request,
         VariableScope scope,
         TimeSpan limit,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        IPEndPoint? endPoint = null
     )
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -136,7 +177,7 @@ internal sealed class RequestSender(
         int? status = null;
         try
         {
-            using var message = CreateMessage(request, scope);
+            using var message = CreateMessage(request, scope, endPoint ?? getEndPoint(request.Program));
             using var response = await _client.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
             status = (int)response.StatusCode;
             var body = Encoding.UTF8.GetString(await response.Content.ReadAsByteArrayAsync(timeout.Token));
@@ -162,10 +203,10 @@ internal sealed class RequestSender(
             new(kind, description, watch.Elapsed.TotalSeconds) { Status = status };
     }
 
-    private HttpRequestMessage CreateMessage(PlannedRequest request, VariableScope scope)
+    private HttpRequestMessage CreateMessage(PlannedRequest request, VariableScope scope, IPEndPoint endPoint)
     {
         var definition = request.Definition;
-        var url = new Uri($"http://{getEndPoint(request.Program)}{scope.Expand(request.Target, definition)}");
+        var url = new Uri($"http://{endPoint}{scope.Expand(request.Target, definition)}");
 
         // The platform does not sign in before it sends a probe.
         var isAnonymous = request is { IsDefault: true, Probe: not ProbeKind.None };
@@ -191,7 +232,13 @@ internal sealed class RequestSender(
             (message.Version, message.VersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
         }
 
-        var body = ReadBody(definition, scope);
+        var isMultipart = headers.Exists(header =>
+            header.Name.Equals("Content-Type", StringComparison.OrdinalIgnoreCase)
+            && header.Value.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase)
+        );
+        byte[] body = isMultipart
+            ? [.. definition.Body.Split('\n').SelectMany(line => ReadContent(line, definition, scope).Concat("\r\n"u8.ToArray()))]
+            : ReadContent(definition.Body, definition, scope);
         message.Content = new ByteArrayContent(isGrpc ? FrameGrpcMessage(body) : body);
         foreach (var (name, value) in headers)
         {
@@ -204,17 +251,15 @@ internal sealed class RequestSender(
         return message;
     }
 
-    /// <summary>Returns the text of the body, or for <c>&lt; path</c> the bytes of that file.</summary>
-    private byte[] ReadBody(RequestDefinition request, VariableScope scope)
+    /// <summary>Returns the text of a body or of its line, or for <c>&lt; path</c> the bytes of that file.</summary>
+    private byte[] ReadContent(string text, RequestDefinition request, VariableScope scope)
     {
-        if (!request.Body.StartsWith("< ", StringComparison.Ordinal))
+        if (!text.StartsWith("< ", StringComparison.Ordinal))
         {
-            return Encoding.UTF8.GetBytes(scope.Expand(request.Body, request));
+            return Encoding.UTF8.GetBytes(scope.Expand(text, request));
         }
 
-        var path = Path.GetFullPath(
-            Path.Combine(root.Folder, Path.GetDirectoryName(request.At!.Path)!, request.Body[2..].Trim())
-        );
+        var path = Path.GetFullPath(Path.Combine(root.Folder, Path.GetDirectoryName(request.At!.Path)!, text[2..].Trim()));
         if (!root.Contains(path) || !File.Exists(path))
         {
             throw new ProofException("the body file is missing or outside the repository");

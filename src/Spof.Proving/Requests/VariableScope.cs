@@ -17,7 +17,7 @@ internal sealed record SavedResponse(IReadOnlyDictionary<string, string> Headers
 /// <param name="cookies">The cookies that the <c>@setup</c> requests received. The scope works on a copy.</param>
 internal sealed partial class VariableScope(IReadOnlyDictionary<string, SavedResponse> responses, CookieCollection cookies)
 {
-    private readonly Dictionary<(string? File, string Name), string?> _values = [];
+    private Dictionary<(string? File, string Name), string?> _values = [];
 
     public Dictionary<string, SavedResponse> Responses { get; } = new(responses);
 
@@ -33,6 +33,9 @@ internal sealed partial class VariableScope(IReadOnlyDictionary<string, SavedRes
 
     [GeneratedRegex(@"<input\b(?=[^>]*\sname=""(?<name>[^""]*)"")(?=[^>]*\svalue=""(?<value>[^""]*)"")", RegexOptions.IgnoreCase)]
     private static partial Regex FormField { get; }
+
+    /// <summary>Returns a scope with the same values, so that the cookies of one response do not reach the next request.</summary>
+    public VariableScope Copy(bool hasCookies) => new(Responses, hasCookies ? Cookies.GetAllCookies() : []) { _values = _values };
 
     /// <summary>Replaces each <c>{{placeholder}}</c> in a part of a request.</summary>
     /// <exception cref="ProofException">A placeholder has no value.</exception>

@@ -39,6 +39,8 @@ internal sealed class ChangedRoutes
     public static IEnumerable<string> GetFiles(ProgramEntry entry) =>
         entry.Needs.SelectMany(need => need.Chain).Append(entry.At).OfType<Evidence>().Select(step => step.At.Path);
 
+    public bool Contains(PlannedProgram program) => _routes.Any(route => route.Program == program);
+
     public bool Contains(PlannedProgram program, string route) => _routes.Contains((program, route));
 
     /// <summary>Determines whether a file may affect the build or the test of every program.</summary>

@@ -316,8 +316,11 @@ internal sealed class DependencyTest(
     {
         var runningPhase = IsSilent(phase) ? ProofPhase.Silent : ProofPhase.Refused;
         var claims = _claims.FindAll(claim => claim.Program == program.Plan.Name);
+
+        // A health check that calls the dependency can still have answered from its last result.
         var worked = claims
             .Where(c => c.Phase == runningPhase && c.Outcome!.IsSuccess)
+            .Where(c => c.Probe == ProbeKind.None || c.Prediction == Prediction.Works)
             .Select(c => (c.Subject, c.RequestAt))
             .ToList();
         var broken = claims.Find(c => c.Phase == phase && !c.Outcome!.IsSuccess && worked.Contains((c.Subject, c.RequestAt)));

@@ -23,6 +23,9 @@ internal sealed record ProofOptions
     /// <summary>The dependencies to make unavailable.</summary>
     public required ImmutableArray<PlannedDependency> Dependencies { get; init; }
 
+    /// <summary>The web programs to test with a second instance and a restart.</summary>
+    public ImmutableArray<PlannedProgram> Programs { get; init; } = [];
+
     /// <summary>The routes to test; null for all.</summary>
     public ChangedRoutes? Routes { get; init; }
 }

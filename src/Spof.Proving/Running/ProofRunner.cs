@@ -1,12 +1,13 @@
 using Microsoft.OpenApi;
 using Spof.Files;
+using Spof.Proving.Observations;
 using Spof.Proving.Planning;
 using Spof.Proving.Programs;
 using Spof.Proving.Requests;
 
 namespace Spof.Proving.Running;
 
-/// <summary>Runs a plan: builds and starts the programs, traces the requests, and tests each dependency in turn.</summary>
+/// <summary>Runs a plan: builds and starts the programs, tests each dependency in turn, and then the instances of each program.</summary>
 internal sealed class ProofRunner(
     ProofPlan plan,
     ProofOptions options,
@@ -24,6 +25,9 @@ internal sealed class ProofRunner(
     private readonly List<string> _warnings = [];
     private readonly List<string> _crashedNames = [];
 
+    /// <summary>Gets the hash of the code of each tested program, by project ID, unless its build is older than that code.</summary>
+    public Dictionary<string, string> Fingerprints { get; } = [];
+
     /// <summary>Runs the plan. All started processes have ended when the method returns or throws.</summary>
     /// <exception cref="ProofException">A program does not build, or a relay cannot listen.</exception>
     public async Task<ProofResult> RunAsync(
@@ -40,20 +44,85 @@ internal sealed class ProofRunner(
             assemblies[program] = await builder.BuildAsync(program, cancellationToken);
         }
 
+        foreach (
+            var program in options.Programs.Where(program =>
+                builder.ShouldBuild || IsBuildCurrent(program, assemblies[program], root)
+            )
+        )
+        {
+            Fingerprints[program.Project.Id] = InstanceRunFile.ComputeFingerprint(plan.System, program.Project.Id, root);
+        }
+
         using var testBed = new TestBed(plan);
         await testBed.OpenAsync(builder.Dotnet, assemblies, cancellationToken);
-        await StartProgramsAsync(testBed);
+        var images = options.Programs.ToDictionary(
+            program => program,
+            program => testBed.Own(new ProgramImage(program, assemblies[program]))
+        );
+        var originals = testBed.Programs.ToList();
+        var claims = await StartProgramsAsync(testBed, images);
+        var startable = claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).Select(claim => claim.Program).ToList();
+        var traces = new List<TracedRequest>();
+        var testsDependencies = !options.Dependencies.IsEmpty || images.Count == 0;
+        if (testsDependencies || images.Count > 1)
+        {
+            // Outages and calls from other programs need no isolation, and a program may read other files of its project.
+            originals.Where(original => images.ContainsKey(original.Plan)).ToList().ForEach(testBed.ReplaceProcess);
+            await StartProgramsAsync(testBed, images: []);
+        }
 
-        reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
+        if (testsDependencies)
+        {
+            using var sender = CreateSender(root, testBed, keepsNewCookies: false);
+            claims.AddRange(await TestDependenciesAsync(testBed, sender, requests, readDocuments, traces));
+        }
+
+        var runs = new List<InstanceRun>();
+        foreach (var (program, image) in images.Where(item => startable.Contains(item.Key.Name)))
+        {
+            reportProgress($"{program.Name}: {ProofPhase.SecondInstance.Describe()} and {ProofPhase.Restart.Describe()}");
+            using var sender = CreateSender(root, testBed, keepsNewCookies: true);
+            var test = new InstanceTest(program, image, plan, testBed, sender, cancellationToken);
+            var (tested, run) = await test.RunAsync(requests, [.. readDocuments(program)]);
+            claims.AddRange(tested);
+            runs.Add(run);
+            traces.AddRange(testsDependencies ? [] : test.Traces);
+        }
+
+        WarnAboutRejections(traces, hasIssuer: testBed.Issuer is not null);
+        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.Warnings])
+        {
+            CrashedPrograms = [.. _crashedNames.Distinct()],
+            InstanceRuns = [.. runs],
+        };
+    }
+
+    private bool IsBuildCurrent(PlannedProgram program, string assembly, ScanRoot root) =>
+        InstanceRunFile.ListSources(plan.System, program.Project.Id, root).Max(File.GetLastWriteTimeUtc)
+        <= Directory.EnumerateFiles(Path.GetDirectoryName(assembly)!).Max(File.GetLastWriteTimeUtc);
+
+    private RequestSender CreateSender(ScanRoot root, TestBed testBed, bool keepsNewCookies)
+    {
         var headers = plan.Settings.Headers.WithComparers(StringComparer.OrdinalIgnoreCase);
         if (testBed.Issuer is { } issuer && !headers.ContainsKey("Authorization"))
         {
             headers = headers.Add("Authorization", $"Bearer {issuer.AccessToken}");
         }
 
-        using var sender = new RequestSender(root, program => testBed.GetProcess(program).EndPoint, headers);
+        return new(root, program => testBed.GetProcess(program).EndPoint, headers) { KeepsNewCookies = keepsNewCookies };
+    }
+
+    /// <summary>Adds a trace for each request to <paramref name="traces"/>, and returns the claims about the dependencies.</summary>
+    private async Task<List<Claim>> TestDependenciesAsync(
+        TestBed testBed,
+        RequestSender sender,
+        IReadOnlyList<PlannedRequest> requests,
+        Func<PlannedProgram, IEnumerable<OpenApiDocument>> readDocuments,
+        List<TracedRequest> traces
+    )
+    {
+        reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
         var tracer = new RequestTracer(testBed, sender, cancellationToken);
-        var traces = new List<TracedRequest>();
         foreach (var request in requests.Where(request => !request.IsDefault))
         {
             traces.Add(await tracer.TraceAsync(request));
@@ -69,7 +138,6 @@ internal sealed class ProofRunner(
         }
 
         WarnAboutCrashedPrograms(testBed);
-        WarnAboutRejections(traces, hasIssuer: testBed.Issuer is not null);
         _crashedNames.AddRange(testBed.Programs.Where(program => program.HasCrashed).Select(program => program.Plan.Name));
         var testable = traces.FindAll(traced =>
             traced.Outcome.IsSuccess
@@ -83,29 +151,53 @@ internal sealed class ProofRunner(
             claims.AddRange(await TestAsync(dependency, run));
         }
 
-        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.Warnings])
-        {
-            CrashedPrograms = [.. _crashedNames.Distinct()],
-        };
+        return claims;
     }
 
-    /// <summary>Starts all programs together. One that exits is started once more, because it may need another one.</summary>
-    private async Task StartProgramsAsync(TestBed testBed)
+    /// <summary>
+    /// Starts the programs that do not run yet, all together. One that exits is started once more, because it may need another one.
+    /// </summary>
+    /// <param name="testBed">The programs.</param>
+    /// <param name="images">The programs of which two copies start instead.</param>
+    /// <returns>The claims about the start of those copies.</returns>
+    private async Task<List<Claim>> StartProgramsAsync(TestBed testBed, Dictionary<PlannedProgram, ProgramImage> images)
     {
-        reportProgress($"Starting {Phrases.FormatCount(plan.Programs.Length, "program", "programs")}");
-        var outcomes = await Task.WhenAll(
-            testBed.Programs.Select(program => program.RestartAsync(StartupLimit, cancellationToken))
+        var single = testBed
+            .Programs.Where(program => !images.ContainsKey(program.Plan) && (program.IsStopped || program.HasCrashed))
+            .ToList();
+        var pairs = images.ToDictionary(
+            item => item.Key,
+            item => new SimultaneousStart(item.Key, item.Value, testBed, cancellationToken)
         );
-        foreach (var (program, first) in testBed.Programs.Zip(outcomes))
+        if (single.Count + pairs.Count == 0)
         {
-            var shouldRetry = program.HasExited && program.Plan.Connections.Exists(c => c.Dependency.Program is not null);
-            var outcome = shouldRetry ? await program.RestartAsync(StartupLimit, cancellationToken) : first;
+            return [];
+        }
+
+        reportProgress($"Starting {Phrases.FormatCount(single.Count + pairs.Count, "program", "programs")}");
+        var starts = Task.WhenAll(single.Select(program => program.RestartAsync(StartupLimit, cancellationToken)));
+        await Task.WhenAll([starts, .. pairs.Values.Select(pair => pair.RunAsync())]);
+        foreach (var (program, first) in single.Zip(await starts))
+        {
+            var outcome =
+                program.HasExited && CallsProgram(program.Plan)
+                    ? await program.RestartAsync(StartupLimit, cancellationToken)
+                    : first;
             if (outcome.Kind == OutcomeKind.NoResponse)
             {
                 _crashedNames.Add(program.Plan.Name);
                 _warnings.Add($"{program.Plan.Name} {outcome.Description}.");
             }
         }
+
+        foreach (var (_, pair) in pairs.Where(item => !item.Value.HasSucceeded && CallsProgram(item.Key)))
+        {
+            await pair.RunAsync();
+        }
+
+        return [.. pairs.Select(item => item.Value.Finish(new InstancePredictions(plan, item.Key).Migration))];
+
+        static bool CallsProgram(PlannedProgram program) => program.Connections.Exists(c => c.Dependency.Program is not null);
     }
 
     private void WarnAboutCrashedPrograms(TestBed testBed) =>

@@ -143,9 +143,8 @@ internal sealed class RequestExplorer(
 
     private async Task<Attempt> SendAsync(PlannedRequest request)
     {
-        var ((outcome, response), called) = await testBed.TraceAsync(() =>
-            sender.FetchAsync(request, Authorize, ResponseLimit, cancellationToken)
-        );
+        SavedResponse? response = null;
+        var (outcome, called) = await testBed.TraceAsync(() => tracer.AddExceptionAsync(request, FetchAsync));
         if (await tracer.WaitIfWarmingUpAsync(outcome))
         {
             return await SendAsync(request);
@@ -157,6 +156,12 @@ internal sealed class RequestExplorer(
             response?.Body ?? "",
             GetProgress(request, outcome, called.Any(dependency => !dependency.IsIssuer && dependency.Program != program))
         );
+
+        async Task<Outcome> FetchAsync()
+        {
+            (var fetched, response) = await sender.FetchAsync(request, Authorize, ResponseLimit, cancellationToken);
+            return fetched;
+        }
     }
 
     private string? Authorize(string location)

@@ -16,10 +16,13 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
     /// <summary>The time after the start in which requests are retried, because a migration may still be running.</summary>
     private static readonly TimeSpan WarmUpTime = TimeSpan.FromSeconds(10);
 
+    /// <summary>The time that a line of a program's output may take to arrive.</summary>
+    private static readonly TimeSpan OutputDelay = TimeSpan.FromMilliseconds(30);
+
     private readonly Stopwatch _sinceStart = Stopwatch.StartNew();
 
-    /// <summary>Sends a request three times, or once if it is a setup request. It must succeed each time.</summary>
-    public async Task<TracedRequest> TraceAsync(PlannedRequest request)
+    /// <summary>Sends a request several times, or once if it is a setup request. It must succeed each time.</summary>
+    public async Task<TracedRequest> TraceAsync(PlannedRequest request, int repetitionCount = 3)
     {
         var first = await SendAsync(request, ResponseLimit);
         while (await WaitIfWarmingUpAsync(first.Outcome))
@@ -28,7 +31,7 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
         }
 
         List<(Outcome Outcome, HashSet<PlannedDependency> Called)> repetitions = [first];
-        while (repetitions.Count < 3 && repetitions[^1].Outcome.IsSuccess && !request.Definition.IsSetup)
+        while (repetitions.Count < repetitionCount && repetitions[^1].Outcome.IsSuccess && !request.Definition.IsSetup)
         {
             repetitions.Add(await SendAsync(request, ResponseLimit));
         }
@@ -67,6 +70,21 @@ internal sealed class RequestTracer(TestBed testBed, RequestSender sender, Cance
     public async Task<(Outcome Outcome, HashSet<PlannedDependency> Called)> SendAsync(PlannedRequest request, TimeSpan limit)
     {
         var send = await sender.PrepareAsync(request, cancellationToken);
-        return await testBed.TraceAsync(() => send(limit));
+        return await testBed.TraceAsync(() => AddExceptionAsync(request, () => send(limit)));
+    }
+
+    /// <summary>Sends a request, and adds to a server error the last exception of that request.</summary>
+    public async Task<Outcome> AddExceptionAsync(PlannedRequest request, Func<Task<Outcome>> send)
+    {
+        var process = testBed.GetProcess(request.Program);
+        process.TakeRequestException([]);
+        var outcome = await send();
+        if (outcome is not { IsSuccess: false, Status: >= 500 })
+        {
+            return outcome;
+        }
+
+        await Task.Delay(OutputDelay, cancellationToken);
+        return outcome with { Exception = process.TakeRequestException(sender.Secrets) };
     }
 }

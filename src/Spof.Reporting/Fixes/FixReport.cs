@@ -27,9 +27,9 @@ public sealed class FixReport(FixPlan plan, bool isWritten)
     {
         foreach (var fix in plan.GetFixes(FixStatus.Fixable))
         {
-            var title = HasSeparateSteps(fix)
-                ? $"{fix.Steps.Last(step => step.Checked is not null || step == fix.Steps[0]).Summary}, in {fix.Steps.Length} steps"
-                : fix.Summary;
+            var goal = fix.Steps.LastOrDefault(step => step.AddsInstance)?.Summary
+                ?? (fix.IsPreparation ? "prepare for a second instance" : fix.Steps[0].Summary);
+            var title = HasSeparateSteps(fix) ? $"{goal}, in {fix.Steps.Length} steps" : fix.Summary;
             WrappedText
                 .Wrap("", $"{fix.Finding.NodeName}: {title}", screen.Width)
                 .ForEach(line => output.WriteLine(screen.FormatBold(line)));

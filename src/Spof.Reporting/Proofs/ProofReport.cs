@@ -34,7 +34,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
 
         var maxListed = showsConfirmed || isTraceOnly ? int.MaxValue : 3;
         var failedDefaults = result.Traces.Where(trace => trace is { Outcome.IsSuccess: false, RequestAt: null });
-        foreach (var traces in failedDefaults.GroupBy(trace => (trace.Program, trace.Outcome.Description)))
+        foreach (var traces in failedDefaults.GroupBy(trace => (trace.Program, Description: DescribeFailure(trace.Outcome))))
         {
             var routes = Phrases.FormatList(traces.Select(trace => trace.Route), maxListed);
             output.WriteWithHangingIndent(
@@ -44,14 +44,15 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             );
         }
 
-        var listed = result.Claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToLookup(GetGroupKey);
+        var outageClaims = result.Claims.RemoveAll(claim => claim.IsAboutInstances);
+        var listed = outageClaims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToLookup(GetGroupKey);
         foreach (var claims in listed.OrderBy(claims => claims.Min(claim => claim.Verdict)))
         {
             WriteClaims(output, screen, [.. claims], showsConfirmed);
         }
 
         foreach (
-            var claims in result.Claims.Where(c => c.Verdict == ClaimVerdict.NotTested).GroupBy(c => (c.Dependency, c.Reason))
+            var claims in outageClaims.Where(c => c.Verdict == ClaimVerdict.NotTested).GroupBy(c => (c.Dependency, c.Reason))
         )
         {
             var routes = Phrases.FormatList(claims.Select(claim => $"{claim.Program} {claim.Subject}").Distinct(), maxListed);
@@ -62,7 +63,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             );
         }
 
-        foreach (var claims in result.Claims.GroupBy(claim => claim.Dependency))
+        foreach (var claims in outageClaims.GroupBy(claim => claim.Dependency))
         {
             var sentences = OutageSummary.Describe(claims, result.EarlierShortOutageFailures.GetValueOrDefault(claims.Key));
             if (sentences.Count > 0)
@@ -70,6 +71,11 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
                 output.WriteLine(screen.FormatBold(MakeSafe($"Without {claims.Key}:")));
                 sentences.ForEach(sentence => output.WriteWithHangingIndent("  ", sentence, screen.Width));
             }
+        }
+
+        foreach (var claims in result.Claims.Except(outageClaims).GroupBy(claim => claim.Program))
+        {
+            WriteInstances(output, screen, claims);
         }
 
         output.WriteLine(screen.FormatBold(Summarize()));
@@ -117,13 +123,16 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
         {
             var location = trace.RequestAt is null ? "" : $" ({trace.RequestAt})";
             var problem = trace.Outcome.Kind == OutcomeKind.NotSent ? "cannot be sent" : "fails without an outage";
-            return $"{request}{location} is left out, because it {problem}: {trace.Outcome.Description}";
+            return $"{request}{location} is left out, because it {problem}: {DescribeFailure(trace.Outcome)}";
         }
 
         return trace.Calls.IsEmpty
             ? $"{request} calls nothing"
             : $"{request} calls {string.Join(", ", trace.Calls.Select(DescribeCall))}";
     }
+
+    private static string DescribeFailure(Outcome outcome) =>
+        outcome.Exception is { } exception ? $"{outcome.Description} after {exception}" : outcome.Description;
 
     private static string DescribeCall(TracedCall call) =>
         call switch
@@ -213,6 +222,7 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             {
                 ["kind"] = FormatName(outcome.Kind),
                 ["description"] = outcome.Description,
+                ["exception"] = outcome.Exception,
                 ["seconds"] = Math.Round(outcome.Seconds, 1),
             };
 
@@ -244,9 +254,29 @@ public sealed class ProofReport(ProofResult result, bool isTraceOnly)
             ["calls"] = FormatName(claim.Calls),
             ["probe"] = FormatName(claim.Probe),
             ["reason"] = claim.Reason,
+            ["ruleId"] = claim.Cause?.RuleId,
+            ["write"] = claim.Write,
             ["at"] = claim.At?.ToString(),
             ["request"] = claim.RequestAt?.ToString(),
         };
+
+    private void WriteInstances(TextWriter output, TerminalStyle screen, IGrouping<string, Claim> claims)
+    {
+        foreach (var phase in claims.GroupBy(claim => claim.Phase))
+        {
+            var situation = phase.Key == ProofPhase.Restart ? "After a restart" : "With a second instance";
+            output.WriteLine(screen.FormatBold(MakeSafe($"{situation} of {claims.Key}:")));
+            foreach (var sentence in InstanceSummary.Describe([.. phase]))
+            {
+                output.WriteWithHangingIndent("  ", sentence, screen.Width);
+            }
+        }
+
+        foreach (var run in result.InstanceRuns.Where(run => run.Program == claims.Key))
+        {
+            output.WriteWithHangingIndent("", $"{claims.Key}: {run.Describe()}.", screen.Width);
+        }
+    }
 
     private string Summarize()
     {

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Spof.Analysis;
 using Spof.Fixing;
 using Spof.Tool.Output;
+using Spof.Tool.Proving;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Commands;
@@ -121,6 +122,7 @@ internal sealed partial class FixCommand
             AllowsUnsafe = parsed.GetValue(_unsafe),
             AllowsUnsafeNotes = parsed.GetValue(_notes) || names.Any(GetRuleIdRegex().IsMatch),
             PreparesBlockedSteps = names.Length > 0,
+            PassedRuns = new ProofFiles(request).ReadPassedRuns(system),
             IsForPatch = _scan.Output.GetFormat(parsed) == DiffFormat,
         };
         var original = new EditedSystem(new Rescanner(request), scan);

@@ -22,9 +22,10 @@ internal sealed class ProveCommand
     private const string JUnitFormat = "junit";
     private const string NextStep = "Next: complete them, start your servers, and run 'spof prove --trace'.";
 
-    private readonly Argument<string[]> _names = new("dependency")
+    private readonly Argument<string[]> _names = new("name")
     {
-        Description = "The dependencies to make unavailable. Default: all, one at a time.",
+        Description =
+            "The dependencies to make unavailable, and the web programs to test with a second instance and a restart. Default: all.",
         Arity = ArgumentArity.ZeroOrMore,
     };
     private readonly Option<bool> _trace = new("--trace") { Description = "Only show which dependencies each request calls." };
@@ -166,7 +167,7 @@ internal sealed class ProveCommand
         }
 
         plan = await ProofPlanner.CheckServersAsync(plan, cancellationToken);
-        ShowPlan(plan, files, requests);
+        ShowPlan(plan, files, requests, options);
         if (!plan.Errors.IsEmpty)
         {
             return (int)ExitCode.Failure;
@@ -183,6 +184,7 @@ internal sealed class ProveCommand
         var earlierFailures = ShortOutageHistory.Update(CacheLocation.GetCacheFolder(request.Root), request.Folder, result);
         result = result with { EarlierShortOutageFailures = earlierFailures };
         WriteReport(parsed, new(result, options.IsTraceOnly));
+        files.WritePassedRuns(result, runner.Fingerprints);
         if (!options.IsTraceOnly && files.WriteObservations(plan, result) is > 0 and var count)
         {
             ReportProgress(
@@ -232,28 +234,39 @@ internal sealed class ProveCommand
         }
 
         var names = _scan.Input.GetNames(parsed);
-        var known = plan.Dependencies.Select(dependency => dependency.Name).ToList();
+        var programs = plan.Programs.Where(program => program.IsWebServer && ProgramImage.IsSupported).ToList();
+        var known = plan
+            .Dependencies.Select(dependency => dependency.Name)
+            .Union(programs.Select(program => program.Name))
+            .ToList();
         if (names.Except(known).ToList() is [var unknown, ..])
         {
             throw new UserError(
-                $"No program calls '{unknown}'. Found: {Phrases.FormatList(known, 20)}.{PathOptions.SuggestFolder([unknown])}"
+                $"'{unknown}' is no dependency or web program. Found: {Phrases.FormatList(known, 20)}.{PathOptions.SuggestFolder([unknown])}"
             );
         }
 
+        var routes = parsed.GetValue(_since) is { } since
+            ? new ChangedRoutes(plan, files.FindChangedFiles(since, cancellationToken))
+            : null;
+        programs.RemoveAll(program => parsed.GetValue(_trace) || routes?.Contains(program) == false || !IsNamed(program.Name));
         return new()
         {
             Patience = TimeSpan.FromSeconds(parsed.GetValue(_patience)),
             IsTraceOnly = parsed.GetValue(_trace),
             TestsSilentStartup = parsed.GetValue(_start),
             IsSequential = parsed.GetValue(_sequential),
-            Dependencies = [.. plan.Dependencies.Where(dependency => names.Length == 0 || names.Contains(dependency.Name))],
-            Routes = parsed.GetValue(_since) is { } since ? new(plan, files.FindChangedFiles(since, cancellationToken)) : null,
+            Dependencies = [.. plan.Dependencies.Where(dependency => IsNamed(dependency.Name))],
+            Programs = [.. programs],
+            Routes = routes,
         };
+
+        bool IsNamed(string name) => names.Length == 0 || names.Contains(name);
     }
 
-    private void ShowPlan(ProofPlan plan, ProofFiles files, List<PlannedRequest> requests)
+    private void ShowPlan(ProofPlan plan, ProofFiles files, List<PlannedRequest> requests, ProofOptions options)
     {
-        var rows = PlanDescriber.Describe(plan, requests);
+        var rows = PlanDescriber.Describe(plan, requests, options.Programs);
         rows.AddRange(files.FindInvalidOpenApiFiles(plan).Select(path => ("ignore", $"{path}: not a valid OpenAPI document")));
         _stderr.WriteLine("Plan:");
         rows.ForEach(row => _stderr.WriteLine($"  {row.Label, -8}{SafeText.MakeSafe(row.Text, 2000)}"));

@@ -44,6 +44,35 @@ internal sealed class ProofFiles(ScanRequest request)
         return observations.Count;
     }
 
+    /// <summary>Returns the passed runs of <c>instances.json</c> whose code has not changed since.</summary>
+    /// <exception cref="SettingsException">The file is invalid.</exception>
+    public List<InstanceRun> ReadPassedRuns(SystemModel system) =>
+        [
+            .. InstanceRunFile
+                .Parse(request.ReadFile(InstanceRunFile.FileName))
+                .Where(item => item.Fingerprint == InstanceRunFile.ComputeFingerprint(system, item.Run.Project, Root))
+                .Select(item => item.Run),
+        ];
+
+    /// <summary>Updates <c>instances.json</c>. It is not created while no program has passed.</summary>
+    /// <param name="result">The result of a run.</param>
+    /// <param name="fingerprints">The hash of the code that ran, by project ID. A project that is missing ran an outdated build.</param>
+    public void WritePassedRuns(ProofResult result, IReadOnlyDictionary<string, string> fingerprints)
+    {
+        var text = request.ReadFile(InstanceRunFile.FileName);
+        var passed = result
+            .InstanceRuns.Where(run => result.HasPassed(run) && fingerprints.ContainsKey(run.Project))
+            .Select(run => new PassedRun(run, fingerprints[run.Project]))
+            .ToList();
+        if (!result.InstanceRuns.IsEmpty && (text is not null || passed.Count > 0))
+        {
+            var others = InstanceRunFile
+                .Parse(text)
+                .ExceptBy(result.InstanceRuns.Select(run => run.Project), item => item.Run.Project);
+            Write(InstanceRunFile.FileName, InstanceRunFile.Format(passed.Concat(others)));
+        }
+    }
+
     /// <summary>Writes the files for the user to complete, unless they exist.</summary>
     /// <returns>A sentence for each file.</returns>
     public IEnumerable<string> WriteSkeleton(ProofPlan plan)
@@ -84,7 +113,7 @@ internal sealed class ProofFiles(ScanRequest request)
                 .Split('\0', StringSplitOptions.RemoveEmptyEntries)
                 .Distinct()
                 .Select(path => Root.GetRelativePath(Path.Join(request.Root, path)))
-                .Where(path => path != ObservationFile.FileName)
+                .Where(path => path is not (ObservationFile.FileName or InstanceRunFile.FileName))
                 .Where(path => request.ReadFile(path)?.ReplaceLineEndings() != earlier.ReadFile(path)?.ReplaceLineEndings()),
         ];
     }

@@ -11,6 +11,7 @@ namespace SpofAnalyzers.CodeFixes;
 public sealed class RemoteLivenessCheckCodeFix() : SpofCodeFix(RuleIds.RemoteLivenessCheck)
 {
     private const string NewPath = "/livez";
+    private const string ShortCircuitType = "Microsoft.AspNetCore.Builder.RouteShortCircuitEndpointConventionBuilderExtensions";
 
     private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context) => new([CreateEdit(context)]);
 
@@ -54,7 +55,7 @@ public sealed class RemoteLivenessCheckCodeFix() : SpofCodeFix(RuleIds.RemoteLiv
             return null;
         }
 
-        var access = mapping.TargetMethod.Name == "MapHealthChecks" ? ".AllowAnonymous()" : "";
+        var access = mapping.TargetMethod.Name == "MapHealthChecks" ? $".{SelectConvention(method.Expression, context)}()" : "";
         var statement = $"{method.Expression}.{method.Name}(\"{NewPath}\", {options}){access};";
         return new(
             $"Add the endpoint {NewPath} with only the local checks",
@@ -65,6 +66,16 @@ public sealed class RemoteLivenessCheckCodeFix() : SpofCodeFix(RuleIds.RemoteLiv
             Caution = caution,
         };
     }
+
+    /// <summary>
+    /// Middleware can call a store for any request, as that of sessions does. A short circuit skips it, but throws in a group that
+    /// requires authorization.
+    /// </summary>
+    private static string SelectConvention(ExpressionSyntax routes, FixContext context) =>
+        context.GetOperation(routes)?.Type?.Name == "WebApplication"
+        && context.Model.Compilation.GetTypeByMetadataName(ShortCircuitType) is not null
+            ? "ShortCircuit"
+            : "AllowAnonymous";
 
     /// <summary>Returns the names, as literals, of the checks whose code was read and makes no remote call.</summary>
     private static List<string> FindLocalCheckNames(FixContext context) =>

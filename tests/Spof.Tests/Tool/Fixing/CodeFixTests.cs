@@ -94,9 +94,13 @@ public sealed class CodeFixTests
                     .Replace("80", "6379")
             );
 
-        var fix = (await folder.WriteAsync("web", "--unsafe"))[0]!;
+        var preview = await folder.RunAsync("fix", "web", "--unsafe");
+        var first = await folder.PrepareAsync();
+        var second = (await folder.WriteAsync("web", "--unsafe"))[0]!;
 
-        Assert.Matches("^store the Data Protection keys in Redis, then run 2 replicas", $"{fix["summary"]}");
+        Assert.Equal("store the Data Protection keys in Redis", $"{first["summary"]}");
+        Assert.Contains("Blocked: web, SPOF7001: Deploy the changed code", preview, StringComparison.Ordinal);
+        Assert.Matches("^run 2 replicas", $"{second["summary"]}");
         Assert.Equal([ProgramPath, ProjectPath, "web.yaml"], folder.ChangedPaths);
         Assert.Contains(
             "Include=\"Microsoft.AspNetCore.DataProtection.StackExchangeRedis\" Version=\"10.",

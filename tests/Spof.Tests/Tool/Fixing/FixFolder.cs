@@ -110,5 +110,16 @@ internal sealed class FixFolder : IDisposable
         return output;
     }
 
+    /// <summary>Writes the code that a second instance needs, and returns that fix. The count must wait for its release.</summary>
+    public async Task<JsonNode> PrepareAsync()
+    {
+        var fixes = JsonNode.Parse(await RunAsync("fix", "SPOF7001", "--unsafe", "--write", "--format", "json"))![
+            "fixes"
+        ]!.AsArray();
+        Assert.All(ChangedPaths, path => Assert.StartsWith("Web/", path, StringComparison.Ordinal));
+        Assert.Contains(fixes, fix => $"{fix!["status"]} {fix["finding"]!["name"]}" == "blocked web");
+        return fixes[0]!;
+    }
+
     public void Dispose() => _folder.Dispose();
 }

@@ -120,7 +120,7 @@ public sealed class HelmAndKustomizeFixTests
 
         await folder.WriteAsync("--unsafe");
 
-        Assert.Equal("front:\n  image: web\n  replicaCount: 2\n", folder.Read("chart/values.yaml"));
+        Assert.Equal("front:\n  image: web\n  replicaCount: 2\n  spreadOverHosts: true\n", folder.Read("chart/values.yaml"));
         Assert.DoesNotContain("chart/charts/web/values.yaml", folder.ChangedPaths);
     }
 

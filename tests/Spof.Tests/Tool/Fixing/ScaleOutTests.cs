@@ -271,7 +271,7 @@ public sealed class ScaleOutTests
     {
         using var folder = Create(Database + "\n" + Cookies);
 
-        var fix = await WriteAsync(folder, "--unsafe");
+        var fix = await folder.PrepareAsync();
 
         Assert.Contains(".PersistKeysToDbContext<Shop>();", folder.Read(ProgramPath));
         Assert.Matches(
@@ -417,6 +417,7 @@ public sealed class ScaleOutTests
             .Add("service.yaml", Service.Replace("LoadBalancer", "ClusterIP"))
             .Add("ingress.yaml", ingress);
 
+        await folder.PrepareAsync();
         var fix = await WriteAsync(folder, "--unsafe");
 
         Assert.Equal(
@@ -451,6 +452,7 @@ public sealed class ScaleOutTests
             """;
         using var folder = CreateHub().Add("web.yaml", "").Add("service.yaml", "").Add("main.bicep", app);
 
+        await folder.PrepareAsync();
         var fix = await WriteAsync(folder, "--unsafe");
 
         Assert.Equal(isSticky, folder.Read("main.bicep").Contains("affinity: 'sticky'", StringComparison.Ordinal));
@@ -475,6 +477,7 @@ public sealed class ScaleOutTests
             """;
         using var folder = CreateHub().Add("web.yaml", "").Add("service.yaml", "").Add("main.tf", App);
 
+        await folder.PrepareAsync();
         await folder.WriteAsync("SPOF7001", "--unsafe");
 
         Assert.Matches(@"(?s)worker_count = 2.*client_affinity_enabled += true", folder.Read("main.tf"));
@@ -536,7 +539,7 @@ public sealed class ScaleOutTests
             Route
         );
 
-        var fix = await WriteAsync(folder, "--unsafe");
+        var fix = await folder.PrepareAsync();
 
         Assert.Contains("store the sessions in PostgreSQL", $"{fix["summary"]}");
         Assert.Contains("store the Data Protection keys", $"{fix["summary"]}");
@@ -604,6 +607,7 @@ public sealed class ScaleOutTests
     {
         using var folder = CreateHub();
 
+        await folder.PrepareAsync();
         await WriteAsync(folder, "--unsafe");
 
         Assert.Contains(
@@ -642,7 +646,10 @@ public sealed class ScaleOutTests
 
         await folder.WriteAsync("SPOF7009", "--unsafe");
 
-        Assert.Matches("""MapHealthChecks\("/livez", .*check => check.Name == "files" }""", folder.Read("src/Program.cs"));
+        Assert.Matches(
+            """MapHealthChecks\("/livez", .*check => check.Name == "files" }\).ShortCircuit""",
+            folder.Read("src/Program.cs")
+        );
         Assert.Contains("path: /livez", folder.Read("deploy/web.yaml"));
     }
 
@@ -704,6 +711,20 @@ public sealed class ScaleOutTests
         using var folder = Create(setup, Route, packages: "ZiggyCreatures.FusionCache");
 
         Assert.Matches($"GET /a,Redis[^,]*,{strength}", await folder.RunAsync("routes", "--format", "csv"));
+    }
+
+    [Theory]
+    [InlineData("WebSockets", false)]
+    [InlineData("LongPolling", true)]
+    public async Task A_hub_needs_affinity_unless_it_allows_only_WebSockets(string transport, bool needsAffinity)
+    {
+        var route =
+            $"""app.MapHub<Chat>("/chat", hub => hub.Transports = Microsoft.AspNetCore.Http.Connections.HttpTransportType.{transport});""";
+        using var folder = Create("builder.Services.AddSignalR();", route, "class Chat : Hub;");
+
+        await WriteAsync(folder, "--unsafe");
+
+        Assert.Equal(needsAffinity, folder.Read("service.yaml").Contains("sessionAffinity", StringComparison.Ordinal));
     }
 
     private static bool HasNoKnownDoubt(JsonNode fix) => $"{fix["reason"]}".StartsWith(Untested, StringComparison.Ordinal);

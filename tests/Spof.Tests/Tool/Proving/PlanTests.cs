@@ -160,6 +160,21 @@ public sealed class PlanTests : IDisposable
         Assert.Contains("the URL must start with a program: {{shop}}", await RunUntilErrorAsync(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("https://login.invalid/tenant", true)]
+    [InlineData("{{issuer}}", false)]
+    public async Task The_plan_names_an_authority_that_is_not_the_test_issuer(string authority, bool isNamed)
+    {
+        _folder.Add(".spof/prove.yml", $"signIn: {{ audience: shop }}\nsettings: {{ 'Oidc:Authority': '{authority}' }}");
+
+        var error = await RunUntilErrorAsync("--yes");
+
+        Assert.Equal(
+            isNamed,
+            error.Contains("check   Oidc:Authority of shop still points to login.invalid", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public async Task Only_the_timeouts_come_from_the_production_manifests()
     {

@@ -10,6 +10,30 @@ namespace Spof.Tool.Tests.Proving;
 public sealed class ProofRuleTests
 {
     [Theory]
+    [InlineData(
+        """{"price":8,"at":"10:00:01.5"}""",
+        """{"price":8,"at":"10:00:01.7"}""",
+        """{"price":8,"at":"10:00:02.1"}""",
+        true
+    )]
+    [InlineData(
+        """{"price":8,"at":"10:00:01.5"}""",
+        """{"price":8,"at":"10:00:01.7"}""",
+        """{"price":9,"at":"10:00:02.1"}""",
+        false
+    )]
+    [InlineData("""["tea"]""", """["tea"]""", "[]", false)]
+    [InlineData("requests 7 orders 1", "requests 8 orders 1", "requests 1 orders 0", null)]
+    [InlineData("a short tip", "a much longer tip", "a short tip", null)]
+    public void Only_the_stable_words_of_a_body_are_compared(string once, string twice, string other, bool? matches)
+    {
+        var outcome = new Outcome(OutcomeKind.Succeeded, "200", 0);
+        var stable = Answer.Create(outcome, twice).Merge(Answer.Create(outcome, once));
+
+        Assert.Equal(matches, stable.Matches(Answer.Create(outcome, other)));
+    }
+
+    [Theory]
     [InlineData(Prediction.Fails, CallFrequency.Always, "--", false, ClaimVerdict.Confirmed)]
     [InlineData(Prediction.Fails, CallFrequency.Always, "+--", false, ClaimVerdict.Confirmed)]
     [InlineData(Prediction.Fails, CallFrequency.Always, "++", false, ClaimVerdict.Refuted)]
