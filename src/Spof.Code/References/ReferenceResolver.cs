@@ -38,6 +38,9 @@ internal sealed record ResolvedReferences
     /// <summary>The packages that were found locally. Empty if the build supplied the references.</summary>
     public ImmutableArray<PackageFolder> Packages { get; init; } = [];
 
+    /// <summary>The restored packages to which no project file leads, as after a reference was removed without a new restore.</summary>
+    public ImmutableArray<string> UnrequestedPackageIds { get; init; } = [];
+
     /// <summary>The number of packages whose assemblies were found.</summary>
     public int ResolvedPackageCount { get; init; }
 
@@ -101,7 +104,8 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             gaps.Add(unreadable);
         }
 
-        var (restored, ignoredRequests) = RemoveIgnoredPackages(restore.Packages, requests, ignoredIds);
+        var (reached, ignoredRequests) = FollowRequests(restore.Packages, requests, ignoredIds);
+        var restored = ignoredIds.Count == 0 ? restore.Packages : reached;
         var foundIds = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         var packages = new List<PackageFolder>();
         foreach (var (id, package) in restored)
@@ -171,6 +175,7 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
             ],
             VersionsById = GetVersions(requests, restored),
             Packages = [.. packages],
+            UnrequestedPackageIds = [.. restored.Keys.Where(id => !reached.ContainsKey(id))],
             ResolvedPackageCount = foundIds.Count,
             PackagesRestored =
             [
@@ -183,18 +188,13 @@ internal sealed class ReferenceResolver(ScanRoot root, FrameworkAssemblyLocator 
         };
     }
 
-    /// <summary>Removes the ignored packages, and the packages that only they depend on, from the result of a restore.</summary>
-    private static (IReadOnlyDictionary<string, RestoredPackage> Kept, List<PackageRequest> Ignored) RemoveIgnoredPackages(
+    /// <summary>Returns the restored packages to which the requests lead, and the ignored ones at which the search stops.</summary>
+    private static (IReadOnlyDictionary<string, RestoredPackage> Kept, List<PackageRequest> Ignored) FollowRequests(
         IReadOnlyDictionary<string, RestoredPackage> restored,
         List<PackageRequest> requests,
         HashSet<string> ignoredIds
     )
     {
-        if (ignoredIds.Count == 0)
-        {
-            return (restored, []);
-        }
-
         var kept = new Dictionary<string, RestoredPackage>(StringComparer.OrdinalIgnoreCase);
         var ignored = new List<PackageRequest>();
         var pending = new Queue<PackageRequest>(requests);

@@ -87,6 +87,9 @@ internal sealed partial class CodeFixWorkspace : IDisposable
             .References.OfType<CompilationReference>()
             .Where(reference => _projectIds.ContainsKey(reference.Compilation))
             .ToList();
+
+        // A fix must add the package that it needs, even if an earlier restore has left it.
+        var leftOvers = state.References.UnrequestedPackageIds.Intersect(Package.Ids).Select(id => id + ".dll").ToHashSet();
         return ProjectInfo.Create(
             id,
             VersionStamp.Default,
@@ -98,7 +101,9 @@ internal sealed partial class CodeFixWorkspace : IDisposable
             parseOptions: compilation.SyntaxTrees[0].Options,
             documents: compilation.SyntaxTrees.Select(tree => CreateDocument(id, tree.FilePath, tree.GetText())),
             projectReferences: libraries.Select(library => new ProjectReference(_projectIds[library.Compilation])),
-            metadataReferences: compilation.References.Except(libraries),
+            metadataReferences: compilation
+                .References.Except(libraries)
+                .Where(reference => !leftOvers.Contains(Path.GetFileName(reference.Display ?? ""))),
             additionalDocuments: state
                 .Configuration.Texts.Concat(ReadProjectFiles(state.File))
                 .Select(file => CreateDocument(id, file.Path, file.Text))

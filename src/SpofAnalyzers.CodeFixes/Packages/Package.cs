@@ -103,6 +103,12 @@ internal sealed record Package(string Id, string TypeName, params PackageRelease
             )
         );
 
+    /// <summary>The IDs of all packages that a fix may add. Each has an assembly of that name.</summary>
+    public static IEnumerable<string> Ids =>
+        new[] { Polly, HttpResilience, PostgresLock, PostgresCache, RedisCache, RedisBackplane, RedisKeys, DatabaseKeys }.Select(
+            package => package.Id
+        );
+
     /// <summary>The names of the types that become ambiguous if the package is added.</summary>
     public string[] Conflicts { get; init; } = [];
 

@@ -274,6 +274,25 @@ public sealed class RetryFixTests
         );
     }
 
+    [Theory]
+    [InlineData("", 1)]
+    [InlineData("<PackageReference Include='Polly' Version='8.*' />", 0)]
+    public async Task A_package_that_only_an_earlier_restore_has_left_is_added(string kept, int expected)
+    {
+        const string Provider = $"<PackageReference Include='{SqlServer}' Version='9.0.0' />";
+        using var feed = new Spof.Code.Tests.Harness.Repository().AddRestoredPackages("Polly", "Polly.Core");
+        var polly =
+            $"<PackageReference Include='Polly' Version='{Path.GetFileName(Directory.GetDirectories($"{feed.Packages}/polly").Max())}' />";
+        using var folder = Create(Registration, "(Db db) => db.SaveChangesAsync()", Context)
+            .Add(ProjectPath, CreateProject(Provider + polly));
+        Spof.Code.Tests.Harness.FakeRestore.Run(folder.Root, feed.Packages);
+
+        await folder.Add(ProjectPath, CreateProject(Provider + kept)).WriteAsync("SPOF2003");
+
+        Assert.Contains("AddInterceptors", folder.Read(ProgramPath));
+        Assert.Equal(expected, folder.Read(ProjectPath).AsSpan().Count("Polly.Core"));
+    }
+
     [Fact]
     public async Task A_project_file_keeps_its_byte_order_mark_and_line_endings()
     {
