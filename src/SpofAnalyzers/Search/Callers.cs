@@ -10,7 +10,7 @@ namespace SpofAnalyzers.Search;
 internal sealed class Callers
 {
     private readonly FactContext _context;
-    private readonly ConcurrentDictionary<(string Name, SyntaxTree Tree), ILookup<ISymbol?, IOperation>> _callsInFile = new();
+    private readonly ConcurrentDictionary<(string Name, object Scope, bool IncludesGenerated), NamedCalls> _callsByName = new();
     private readonly ConcurrentDictionary<ISymbol, IReadOnlyList<IOperation>> _knownCalls = new(
         CrossCompilationSymbolComparer.Instance!
     );
@@ -29,7 +29,7 @@ internal sealed class Callers
     /// </summary>
     public IReadOnlyList<IOperation> FindKnownCalls(IMethodSymbol method, CancellationToken cancellationToken) =>
         _knownCalls.GetOrAdd(method.GetDefinition(), _ =>
-            [.. FindCalls(method.GetDefinition(), _context.IsNonGenerated, cancellationToken)]
+            [.. FindCalls(method.GetDefinition(), includesGenerated: false, cancellationToken)]
         );
 
     /// <summary>Returns the invocations among the results of <see cref="FindKnownCalls"/>.</summary>
@@ -81,25 +81,19 @@ internal sealed class Callers
             ?.Value;
     }
 
-    private IEnumerable<IOperation> FindCalls(
-        IMethodSymbol method,
-        Func<SyntaxTree, bool> isSearched,
-        CancellationToken cancellationToken
-    )
+    private IEnumerable<IOperation> FindCalls(IMethodSymbol method, bool includesGenerated, CancellationToken cancellationToken)
     {
         foreach (var target in GetDispatchTargets(method).OfType<IMethodSymbol>())
         {
             var isDirect = ReferenceEquals(target, method);
-            foreach (var tree in GetCandidateTrees(target, cancellationToken).Where(isSearched))
+            var calls = GetScopes(target)
+                .SelectMany(scope =>
+                    GetNamedCalls(target, scope, includesGenerated, cancellationToken).Find(target, cancellationToken)
+                );
+            foreach (var call in calls.Where(call => isDirect || MayDispatchTo(call, method)))
             {
-                foreach (var call in BindCalls(target, tree, cancellationToken)[GetLookupKey(target)])
-                {
-                    if (isDirect || MayDispatchTo(call, method))
-                    {
-                        CodeAccessLog.MarkAsRead(call.Syntax);
-                        yield return call;
-                    }
-                }
+                CodeAccessLog.MarkAsRead(call.Syntax);
+                yield return call;
             }
         }
     }
@@ -151,7 +145,7 @@ internal sealed class Callers
             return null;
         }
 
-        var calls = FindCalls(method, _ => true, cancellationToken).ToList();
+        var calls = FindCalls(method, includesGenerated: true, cancellationToken).ToList();
         return calls.Count == 0 || HasOtherUses(method, targets, calls, cancellationToken) ? null : calls;
     }
 
@@ -214,19 +208,22 @@ internal sealed class Callers
             || (method.IsExtensionMethod && MemberLookup.AcceptsArgumentCount(method, count + 1));
     }
 
-    /// <summary>Binds the calls of a name once for each file and declaring type, however many overloads it has.</summary>
-    private ILookup<ISymbol?, IOperation> BindCalls(IMethodSymbol target, SyntaxTree tree, CancellationToken cancellationToken) =>
-        _callsInFile.GetOrAdd(($"{target.ContainingType?.Name} {target.Name} {target.IsStatic}", tree), _ =>
+    /// <summary>Returns the calls in a scope that have the name of a method. All methods of that name and kind share them.</summary>
+    private NamedCalls GetNamedCalls(
+        IMethodSymbol target,
+        object scope,
+        bool includesGenerated,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = $"{GetNameAtCallSite(target)} {target.AssociatedSymbol is null} {target.MethodKind == MethodKind.Constructor}";
+        return _callsByName.GetOrAdd((name, scope, includesGenerated), _ =>
         {
-            var calls =
-                from syntax in GetCandidateCalls(target, tree, cancellationToken)
-                where DeclaredReceivers.Get(_context).MayBindTo(syntax, target, cancellationToken)
-                let call = _context.GetSemanticModel(tree).GetOperation(syntax, cancellationToken)
-                where call is not null
-                from callee in Callees.GetTargets(call)
-                select (Call: call, Key: GetLookupKey(callee.GetDefinition()));
-            return calls.ToLookup(c => (ISymbol?)c.Key, c => c.Call, CrossCompilationSymbolComparer.Instance);
+            var trees = GetCandidateTrees(target, scope, cancellationToken)
+                .Where(tree => includesGenerated || _context.IsNonGenerated(tree));
+            return new([.. trees.SelectMany(tree => GetCandidateCalls(target, tree, cancellationToken))], _context);
         });
+    }
 
     private static IEnumerable<SyntaxNode> GetCandidateCalls(
         IMethodSymbol target,
@@ -257,10 +254,23 @@ internal sealed class Callers
     }
 
     /// <summary>Returns the files that may call the method.</summary>
-    private IEnumerable<SyntaxTree> GetCandidateTrees(IMethodSymbol target, CancellationToken cancellationToken)
+    private IEnumerable<SyntaxTree> GetCandidateTrees(IMethodSymbol target, CancellationToken cancellationToken) =>
+        GetScopes(target).SelectMany(scope => GetCandidateTrees(target, scope, cancellationToken));
+
+    private static IEnumerable<SyntaxTree> GetCandidateTrees(
+        IMethodSymbol target,
+        object scope,
+        CancellationToken cancellationToken
+    )
     {
         // A target-typed creation does not name its type.
         var name = target.MethodKind == MethodKind.Constructor ? "new" : GetNameAtCallSite(target);
+        return scope is Compilation project ? FileWordFilter.FindFiles(project, name, cancellationToken) : [(SyntaxTree)scope];
+    }
+
+    /// <summary>Returns the compilations that can call a method, or the syntax trees if it is private.</summary>
+    private IEnumerable<object> GetScopes(IMethodSymbol target)
+    {
         ISymbol? scope = target switch
         {
             { MethodKind: MethodKind.LocalFunction } => target,
@@ -270,9 +280,7 @@ internal sealed class Callers
         };
         if (scope is null)
         {
-            return _context
-                .Sources.GetCompilationsThatCanReference(target)
-                .SelectMany(project => FileWordFilter.FindFiles(project, name, cancellationToken));
+            return _context.Sources.GetCompilationsThatCanReference(target);
         }
 
         return scope
@@ -297,10 +305,8 @@ internal sealed class Callers
             && target.DeclaredAccessibility is Accessibility.Private or Accessibility.Internal;
     }
 
-    private static ISymbol GetLookupKey(IMethodSymbol method) =>
-        method.MethodKind == MethodKind.Constructor ? method.ContainingType : method;
-
-    private static string GetNameAtCallSite(IMethodSymbol method) => (method.AssociatedSymbol ?? GetLookupKey(method)).Name;
+    private static string GetNameAtCallSite(IMethodSymbol method) =>
+        (method.AssociatedSymbol ?? NamedCalls.GetLookupKey(method)).Name;
 
     /// <summary>Returns the member, the members that it overrides, and the interface members that it implements.</summary>
     public static IEnumerable<ISymbol> GetDispatchTargets(ISymbol member)

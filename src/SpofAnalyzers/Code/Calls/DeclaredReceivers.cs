@@ -17,26 +17,36 @@ internal sealed class DeclaredReceivers
 
     public static DeclaredReceivers Get(FactContext context) => context.GetOrCreate(c => new DeclaredReceivers(c));
 
+    /// <summary>Returns the simple name of the type that every receiver of a member has; null if its uses need no such receiver.</summary>
+    public static string? GetRequiredTypeName(ISymbol member) =>
+        member is { IsStatic: false, ContainingType: { Name.Length: > 0, SpecialType: SpecialType.None } owner }
+        && !IsExtensionMethod(member)
+            ? owner.Name
+            : null;
+
     /// <summary>Returns false if a call or member access certainly does not bind to the member.</summary>
     public bool MayBindTo(SyntaxNode use, ISymbol member, CancellationToken cancellationToken) =>
-        member is not { IsStatic: false, ContainingType: { Name.Length: > 0, SpecialType: SpecialType.None } owner }
-        || IsExtensionMethod(member)
-        || MayHaveType(use, [owner.Name], cancellationToken);
+        GetRequiredTypeName(member) is not { } typeName || MayHaveType(use, [typeName], cancellationToken);
 
     /// <summary>Returns false if the receiver of a call or member access is no subtype of a type with one of the simple names.</summary>
-    public bool MayHaveType(SyntaxNode use, string[] typeNames, CancellationToken cancellationToken)
+    public bool MayHaveType(SyntaxNode use, string[] typeNames, CancellationToken cancellationToken) =>
+        FindTypeNames(use, cancellationToken)?.Any(typeNames.Contains) != false;
+
+    /// <summary>Returns the simple names of a receiver's type and of its supertypes; null if one of them is unknown.</summary>
+    public IEnumerable<string>? FindTypeNames(SyntaxNode use, CancellationToken cancellationToken)
     {
         if (
             FindReceiverType((use as InvocationExpressionSyntax)?.Expression ?? use, cancellationToken)
             is not INamedTypeSymbol type
         )
         {
-            return true;
+            return null;
         }
 
-        return type.GetSelfAndBaseTypes().Any(MayMatch) || type.AllInterfaces.Any(MayMatch);
-
-        bool MayMatch(INamedTypeSymbol supertype) => supertype.TypeKind == TypeKind.Error || typeNames.Contains(supertype.Name);
+        var supertypes = type.GetSelfAndBaseTypes().Concat(type.AllInterfaces);
+        return supertypes.Any(supertype => supertype.TypeKind == TypeKind.Error)
+            ? null
+            : supertypes.Select(supertype => supertype.Name).Distinct();
     }
 
     private ITypeSymbol? FindReceiverType(SyntaxNode member, CancellationToken cancellationToken)
