@@ -340,6 +340,7 @@ internal sealed class CodeAnalysisRun
         }
         else if (_options.UseDesignTimeBuild)
         {
+            using var monitored = _budget.StartMonitoring("evaluating the projects with the SDK");
             projects = await buildBasedLoader.EvaluateAsync(_parallelOptions.CancellationToken);
         }
 
@@ -457,6 +458,10 @@ internal sealed class CodeAnalysisRun
             if (project.CanAnalyze)
             {
                 project.ExtractFacts(project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project)), _cache, token);
+                if (_options.ShouldFindProcessLocalUses)
+                {
+                    project.FindProcessLocalUses(_cache, token);
+                }
             }
         }
     }
@@ -663,7 +668,7 @@ internal sealed class CodeAnalysisRun
             WebServer = project.EntryPointAnalysis.WebServer,
             UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
             AffinityEndpoint = project.Facts.AffinityEndpoint,
-            ProcessLocalUses = project.Facts.ProcessLocalUses,
+            ProcessLocalUses = project.ProcessLocalUses,
             OwnEndpoint = project.EntryPointAnalysis.OwnEndpoint,
             Configuration = project.Configuration.Files,
             VariablePrefixes = project.VariablePrefixes,

@@ -46,6 +46,9 @@ public sealed record CodeReaderOptions
     /// <summary>True to skip the entry point analysis, in order to measure its cost. Each program then reports a gap.</summary>
     public bool ShouldSkipEntryPoints { get; init; }
 
+    /// <summary>True to set <see cref="CodeProject.ProcessLocalUses"/>. That binds much code, and only an edit that adds an instance needs it.</summary>
+    public bool ShouldFindProcessLocalUses { get; init; }
+
     /// <summary>The path of an MSBuild binary log from which to take the compiler arguments; null for none.</summary>
     public string? BinaryLogPath { get; init; }
 

@@ -47,6 +47,8 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
 
     public ProjectFactSummary Facts { get; set; } = ProjectFactSummary.None;
 
+    public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; private set; } = [];
+
     public ImmutableArray<CodeDependency> Dependencies => _dependencies.Dependencies;
 
     public ImmutableArray<StateHolder> State => _ruleResult.State;
@@ -170,6 +172,12 @@ internal sealed class ProjectAnalysisState(ProjectFile file)
         );
         _analyzer = analyzer;
     }
+
+    /// <summary>Sets <see cref="ProcessLocalUses"/>. Call it after <see cref="ExtractFacts"/>.</summary>
+    public void FindProcessLocalUses(AnalysisCache cache, CancellationToken cancellationToken) =>
+        ProcessLocalUses = cache
+            .GetOrAnalyze(() => [_analyzer!.Fingerprint], () => _analyzer!.FindProcessLocalUses(cancellationToken))
+            .Uses;
 
     /// <summary>Runs the code rules, if <see cref="ExtractFacts"/> has completed.</summary>
     public void RunRules(AnalysisCache cache, CancellationToken cancellationToken)

@@ -55,6 +55,10 @@ internal sealed class ProjectAnalyzer(ProjectAnalysisState project, CodeReaderOp
         }
     }
 
+    /// <summary>Returns examples of the code that may rely on being the only process.</summary>
+    public ProjectProcessLocalUses FindProcessLocalUses(CancellationToken cancellationToken) =>
+        new(new ProcessLocalUses(_context ?? CreateContext(), project.Sources.HandwrittenTrees, cancellationToken).Find());
+
     /// <summary>Returns the in-memory state, and the findings of all rules.</summary>
     public ProjectRuleResult GetRuleResult(CancellationToken cancellationToken) => GetRuleRun(cancellationToken).Result;
 

@@ -4,39 +4,49 @@ using Spof.Shared;
 namespace Spof.Fixing;
 
 /// <summary>Compares the scans before and after an edit, and decides whether the edit may be offered.</summary>
-/// <param name="before">The result before the edit.</param>
-/// <param name="after">The result of scanning the edited files.</param>
-internal sealed class EditProof(Assessment before, Assessment after)
+/// <param name="earlier">The scan before the edit.</param>
+/// <param name="later">The scan of the edited files.</param>
+internal sealed class EditProof(EditableScan earlier, EditableScan later)
 {
     /// <summary>The rules that show harm even as notes: a transaction that throws, and pods that cannot be scheduled.</summary>
     private static readonly string[] BreakingRuleIds = [RuleIds.TransactionOutsideRetry, RuleIds.UnschedulableInstances];
 
-    private readonly ILookup<FindingKey, Finding> _findingsBefore = ListFindings(before).ToLookup(GetKey);
-    private readonly ILookup<FindingKey, Finding> _findingsAfter = ListFindings(after).ToLookup(GetKey);
+    private readonly Assessment _before = earlier.Assessment;
+    private readonly Assessment _after = later.Assessment;
 
-    /// <summary>Returns the finding of another scan that is the same as a given one; null if there is none.</summary>
-    public static Finding? FindSame(Finding finding, Assessment assessment)
-    {
-        // The fingerprint of a code finding contains its ordinal, which changes when an earlier finding is resolved.
-        var candidates = ListFindings(assessment).Where(other => GetKey(other) == GetKey(finding));
-        return finding.TargetId is null
-            ? candidates.FirstOrDefault(other => other.Message == finding.Message)
-            : candidates.FirstOrDefault(other => other.Fingerprint == finding.Fingerprint);
-    }
+    /// <summary>The findings that are gone, in the order in which they would be fixed.</summary>
+    public List<Finding> Resolved => field ??= [.. earlier.Selector.ListFindings().Where(IsResolved)];
+
+    /// <summary>The components that ran one instance and now run several, such as all apps of an App Service plan.</summary>
+    public List<Component> ScaledOut => field ??= [.. FindScaledOutComponents()];
+
+    /// <summary>The objects of all environments that the edit changes or removes, as they were before it.</summary>
+    private ILookup<string, RenderedObject> Changed =>
+        field ??= earlier.Manifests.RenderedObjects.Except(later.Manifests.RenderedObjects).ToLookup(item => item.Name);
+
+    /// <summary>The objects that the edit changes or adds, as they are after it.</summary>
+    private ILookup<string, RenderedObject> Results =>
+        field ??= later.Manifests.RenderedObjects.Except(earlier.Manifests.RenderedObjects).ToLookup(item => item.Name);
+
+    /// <summary>Returns true if the edits have changed only some nodes and objects, and have done no harm.</summary>
+    /// <param name="findings">The findings that the edits are meant to resolve. Their nodes may change.</param>
+    /// <param name="objectNames">The objects that may change.</param>
+    public bool IsLimitedTo(IReadOnlyList<Finding> findings, IEnumerable<string> objectNames) =>
+        findings
+            .Select(finding => finding.NodeId)
+            .ToHashSet()
+            .IsSupersetOf(Resolved.Select(finding => finding.NodeId).Concat(ScaledOut.Select(component => component.Id)))
+        && objectNames.ToHashSet().IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key))
+        && (FindNewUnknown() ?? FindHarm(findings)) is null;
 
     /// <summary>
     /// Returns why an edit changes more than it should; null if it changes only its own objects in one environment.
     /// </summary>
     /// <param name="edit">The edit.</param>
-    /// <param name="objectsBefore">What all environments deploy before the edit.</param>
-    /// <param name="objectsAfter">What they deploy after it.</param>
-    public static Refusal? FindSideEffect(
-        ProposedEdit edit,
-        ImmutableHashSet<RenderedObject> objectsBefore,
-        ImmutableHashSet<RenderedObject> objectsAfter
-    )
+    /// <param name="isOneOfSeveral">True if other edits of the same scan explain the changes to all other objects.</param>
+    public Refusal? FindSideEffect(ProposedEdit edit, bool isOneOfSeveral)
     {
-        var (changed, results) = (objectsBefore.Except(objectsAfter), objectsAfter.Except(objectsBefore));
+        var (changed, results) = (Select(Changed), Select(Results));
         string[] environments = [.. changed.Concat(results).Select(DescribeEnvironment).Distinct().Order(StringComparer.Ordinal)];
         if (environments.Length > 1 && !edit.SuitsAllEnvironments)
         {
@@ -69,39 +79,46 @@ internal sealed class EditProof(Assessment before, Assessment after)
             .Select(item => FindUnintendedChange(edit, item, [.. resultsByName[(item.Source, item.Name)]]))
             .FirstOrDefault(refusal => refusal is not null);
 
+        List<RenderedObject> Select(ILookup<string, RenderedObject> objects) =>
+            [
+                .. isOneOfSeveral
+                    ? edit.ObjectNames.Distinct().SelectMany(name => objects[name])
+                    : objects.SelectMany(named => named),
+            ];
+
         static string DescribeEnvironment(RenderedObject item) => item.Environment == "" ? "the defaults" : item.Environment;
     }
 
     /// <summary>Returns true if a finding is gone. A finding that only became uncertain or less severe is not resolved.</summary>
     public bool IsResolved(Finding finding) =>
-        FindSame(finding, after) is null && _findingsAfter[GetKey(finding)].Count() < _findingsBefore[GetKey(finding)].Count();
+        later.Findings.FindSame(finding) is null
+        && later.Findings.ByKey[FindingKey.From(finding)].Count() < earlier.Findings.ByKey[FindingKey.From(finding)].Count();
 
     /// <summary>Returns an input or an address that an edit of a manifest makes unreadable; null if there is none.</summary>
     public Refusal? FindNewUnknown() =>
-        ListUnknowns(after).Except(ListUnknowns(before)).FirstOrDefault() is { } reason
-        && ListUnknowns(after).Count() > ListUnknowns(before).Count()
+        ListUnknowns(_after).Except(ListUnknowns(_before)).FirstOrDefault() is { } reason
+        && ListUnknowns(_after).Count() > ListUnknowns(_before).Count()
             ? new(
                 $"The edit cannot be confirmed, because the scan would then report: {reason.TrimEnd('.')}. Make it by hand, and check the rendered result."
             )
             : null;
 
     /// <summary>Returns the harm that the edit does; null if the scan shows none.</summary>
-    /// <param name="finding">The finding that the edit resolves.</param>
-    public Refusal? FindHarm(Finding finding)
+    /// <param name="findings">The findings that the edit resolves.</param>
+    public Refusal? FindHarm(IReadOnlyList<Finding> findings)
     {
-        if (after.System.Gaps.Count(gap => gap.IsError) > before.System.Gaps.Count(gap => gap.IsError))
+        if (_after.System.Gaps.Count(gap => gap.IsError) > _before.System.Gaps.Count(gap => gap.IsError))
         {
             return new("The edited files cannot be read.");
         }
 
-        if (ListWorkloadNames(before).Except(ListWorkloadNames(after)).FirstOrDefault() is { } lost)
+        if (ListWorkloadNames(_before).Except(ListWorkloadNames(_after)).FirstOrDefault() is { } lost)
         {
             return new($"The edit cannot be confirmed, because the scan would no longer find '{lost}'. Make it by hand.");
         }
 
-        var scaledOut = FindScaledOutComponents().ToList();
-        var scaleOut = new ScaleOutCheck(after.System);
-        foreach (var component in scaledOut)
+        var scaleOut = new ScaleOutCheck(_after.System);
+        foreach (var component in ScaledOut)
         {
             if (scaleOut.FindObstacles(component).FirstOrDefault()?.Describe() is { } obstacle)
             {
@@ -109,15 +126,21 @@ internal sealed class EditProof(Assessment before, Assessment after)
             }
         }
 
-        string[] changedIds = [finding.NodeId, .. scaledOut.Select(component => component.Id)];
-        var raised = _findingsAfter
-            .Where(group => CountSevere(group) > CountSevere(_findingsBefore[group.Key]))
+        HashSet<string> changedIds =
+        [
+            .. findings.Select(finding => finding.NodeId),
+            .. ScaledOut.Select(component => component.Id),
+        ];
+        var raised = later
+            .Findings.ByKey.Where(group => CountSevere(group) > CountSevere(earlier.Findings.ByKey[group.Key]))
             .Select(group => group.MaxBy(other => other.Level)!)
-            .FirstOrDefault(other => !IsNextWeakness(other, changedIds) && !IsRevealedBy(other, finding));
+            .FirstOrDefault(other =>
+                !IsNextWeakness(other, changedIds) && !findings.Any(finding => IsRevealedBy(other, finding))
+            );
         return raised switch
         {
             null => null,
-            { Condition: { } condition, TargetId: { } id } when finding.TargetId is not null && id != finding.TargetId => new(
+            { Condition: { } condition, TargetId: { } id } when findings is [{ TargetId: { } ownId }] && id != ownId => new(
                 $"After the edit, the scan would assume that {condition}. Name the production deployment under 'targets' in spof.yml.",
                 raised.PrimaryEvidence?.At
             ),
@@ -153,10 +176,6 @@ internal sealed class EditProof(Assessment before, Assessment after)
         where component is { Kind: ComponentKind.Workload, IsExternal: false }
         select component.Name;
 
-    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
-    private static IEnumerable<Finding> ListFindings(Assessment assessment) =>
-        assessment.AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client));
-
     private static IEnumerable<string> ListUnknowns(Assessment assessment) =>
         assessment
             .System.Gaps.Where(gap => gap.Kind != GapKind.Note)
@@ -167,15 +186,6 @@ internal sealed class EditProof(Assessment before, Assessment after)
                     .Select(address => $"{address.Describe()} is unresolved")
             );
 
-    private static FindingKey GetKey(Finding finding) =>
-        finding.TargetId is null
-            ? new(
-                finding.RuleId,
-                finding.NodeId,
-                $"{finding.Properties.GetValueOrDefault(FindingKeys.ProjectId)} {finding.NodeName} {finding.Properties.ContainsKey(FindingKeys.IsAdoNet)}"
-            )
-            : new(finding.RuleId, finding.NodeId, finding.TargetId);
-
     private static int CountSevere(IEnumerable<Finding> findings) =>
         findings.Count(finding => finding.Level >= FindingLevel.Warning || BreakingRuleIds.Contains(finding.RuleId));
 
@@ -184,25 +194,20 @@ internal sealed class EditProof(Assessment before, Assessment after)
         finding.TargetId is null && finding.RuleId == resolved.RuleId;
 
     /// <summary>Returns true for the host or zone of a changed component. Its single instance depended on these too.</summary>
-    private static bool IsNextWeakness(Finding finding, string[] changedIds) =>
+    private static bool IsNextWeakness(Finding finding, HashSet<string> changedIds) =>
         (finding.Class is FailureClass.Host or FailureClass.Zone || finding.RuleId == RuleIds.SingleCloudZone)
         && finding.Witness.Append(finding.NodeId).Any(changedIds.Contains);
 
-    /// <summary>
-    /// Returns the components that ran one instance and now run several, such as all apps of an App Service plan.
-    /// </summary>
-    public IEnumerable<Component> FindScaledOutComponents()
+    private IEnumerable<Component> FindScaledOutComponents()
     {
-        var singleInstanceIds = before
+        var singleInstanceIds = _before
             .System.AnalyzedTargets.SelectMany(target =>
                 target.Components.Where(component => component.Instances.Min <= 1).Select(component => (target.Id, component.Id))
             )
             .ToHashSet();
-        return from target in after.System.AnalyzedTargets
+        return from target in _after.System.AnalyzedTargets
             from component in target.Components
             where component.Instances.Min > 1 && singleInstanceIds.Contains((target.Id, component.Id))
             select component;
     }
-
-    private readonly record struct FindingKey(string RuleId, string NodeId, string Scope);
 }

@@ -13,14 +13,13 @@ internal sealed class EditSelector(Assessment assessment)
     /// </summary>
     public IEnumerable<Finding> ListFindings()
     {
-        var advice = assessment
+        var positions = assessment
             .Targets.SelectMany(target => target.Advice, (target, item) => (target.TargetId, item.Id))
-            .ToList();
+            .Index()
+            .ToLookup(advice => advice.Item, advice => advice.Index);
         return assessment
             .UnacceptedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client))
-            .OrderBy(finding =>
-                advice.IndexOf((finding.TargetId ?? "", finding.Advice ?? "")) is >= 0 and var index ? index : advice.Count
-            );
+            .OrderBy(finding => positions[(finding.TargetId ?? "", finding.Advice ?? "")].FirstOrDefault(int.MaxValue));
     }
 
     /// <summary>Returns the edit of a deployment file that the remedy of a finding calls for; null if none is possible.</summary>

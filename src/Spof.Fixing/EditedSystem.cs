@@ -9,6 +9,7 @@ internal sealed class EditedSystem
     private readonly IRescanner _scanner;
     private readonly EditableScan _scan;
     private readonly ImmutableDictionary<string, string> _textsByPath;
+    private readonly Dictionary<EditedSystem, EditProof> _proofsByEarlier = [];
 
     /// <summary>Creates the system as it was scanned, without edits.</summary>
     public EditedSystem(IRescanner scanner, EditableScan scan)
@@ -29,7 +30,17 @@ internal sealed class EditedSystem
 
     public EditableFiles Files { get; }
 
-    public EditSelector Selector => new(Assessment);
+    public EditSelector Selector => _scan.Selector;
+
+    /// <summary>True if the scan has the edits of several fixes. <see cref="FixBatch"/> has then ruled out side effects and harm.</summary>
+    public bool IsShared { get; set; }
+
+    /// <inheritdoc cref="FindingIndex.FindSame"/>
+    public Finding? FindSame(Finding finding) => _scan.Findings.FindSame(finding);
+
+    /// <summary>Compares this system with one that lacks some of its edits.</summary>
+    public EditProof CompareWith(EditedSystem earlier) =>
+        _proofsByEarlier.GetValueOrDefault(earlier) ?? (_proofsByEarlier[earlier] = new(earlier._scan, _scan));
 
     /// <summary>Returns the ways to change a workload in its manifests.</summary>
     public Task<List<ProposedEdit>> ProposeAsync(string targetId, Component component, EditKind kind) =>
@@ -60,14 +71,21 @@ internal sealed class EditedSystem
         return CreateUnsavedFiles(_textsByPath).RunAsync(() => fixer.ProposeAsync(key, cancellationToken));
     }
 
-    /// <summary>Scans the system with one more edit. The code is analyzed again only if the edit changes it.</summary>
-    public async Task<EditedSystem> ApplyAsync(ProposedEdit edit, CancellationToken cancellationToken)
-    {
-        var texts = _textsByPath.SetItems(edit.Changes.Select(change => KeyValuePair.Create(change.Path, change.After)));
-        var code = edit.ChangesCode ? null : _scan.Code;
-        var scan = await CreateUnsavedFiles(texts).RunAsync(() => _scanner.ScanAsync(code, cancellationToken));
-        return new(_scanner, scan, Files, texts, Unedited);
-    }
+    /// <summary>Scans the system with more edits, of which each applies to the result of the one before.</summary>
+    /// <remarks>The code is analyzed again only if an edit changes it.</remarks>
+    public Task<EditedSystem> ApplyAsync(IReadOnlyList<ProposedEdit> edits, CancellationToken cancellationToken) =>
+        ScanAsync(
+            _textsByPath.SetItems(
+                edits.SelectMany(edit => edit.Changes).Select(change => KeyValuePair.Create(change.Path, change.After))
+            ),
+            edits.Any(edit => edit.ChangesCode) ? null : _scan.Code,
+            includesAdvice: false,
+            cancellationToken
+        );
+
+    /// <summary>Returns the same system with advice, which the scans that confirm edits omit.</summary>
+    public Task<EditedSystem> AddAdviceAsync(CancellationToken cancellationToken) =>
+        ScanAsync(_textsByPath, _scan.Code, includesAdvice: true, cancellationToken);
 
     /// <summary>Returns why an edit changes more than it should; null if it does not.</summary>
     /// <param name="edit">The edit.</param>
@@ -76,11 +94,22 @@ internal sealed class EditedSystem
         LargeStackThread.Start(() =>
             edit.ChangesCode
                 ? null
-                : EditProof.FindSideEffect(edit, _scan.Manifests.RenderedObjects, after._scan.Manifests.RenderedObjects)
-                    ?? new EditProof(Assessment, after.Assessment).FindNewUnknown()
+                : after.CompareWith(this).FindSideEffect(edit, isOneOfSeveral: false) ?? after.CompareWith(this).FindNewUnknown()
         );
 
-    private string? ReadText(string path) => _textsByPath.GetValueOrDefault(path) ?? Files.Read(path);
+    /// <summary>Returns the text of a file with all edits; null if it does not exist.</summary>
+    public string? ReadText(string path) => _textsByPath.GetValueOrDefault(path) ?? Files.Read(path);
+
+    private async Task<EditedSystem> ScanAsync(
+        ImmutableDictionary<string, string> texts,
+        CodeModel? code,
+        bool includesAdvice,
+        CancellationToken cancellationToken
+    )
+    {
+        var scan = await CreateUnsavedFiles(texts).RunAsync(() => _scanner.ScanAsync(code, includesAdvice, cancellationToken));
+        return new(_scanner, scan, Files, texts, Unedited);
+    }
 
     private UnsavedFiles CreateUnsavedFiles(ImmutableDictionary<string, string> texts) =>
         UnsavedFiles.Extend(texts.Select(file => KeyValuePair.Create(Files.GetFullPath(file.Key), file.Value)));

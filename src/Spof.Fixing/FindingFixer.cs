@@ -42,6 +42,9 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
 {
     private FindingFix _failure = new(finding, FixStatus.Manual);
 
+    /// <summary>Scans an edit together with those of other findings; null to scan each edit alone.</summary>
+    public SharedScan? SharedScan { get; init; }
+
     public async Task<FixAttempt> FixAsync() =>
         await FixConnectionStringAsync() ?? await FixCodeAsync() ?? await FixManifestsAsync() ?? new(_failure);
 
@@ -54,11 +57,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     /// <summary>Applies the code fix at each location of the finding. One edit can move or fix the other locations.</summary>
     private async Task<FixAttempt?> FixCodeAsync()
     {
-        var progress = new Progress(start, []);
+        var progress = new FixProgress(start, []);
         for (var remaining = start.Selector.GetCodeFindings(finding).Count(); remaining > 0; remaining--)
         {
             if (
-                EditProof.FindSame(finding, progress.System.Assessment) is not { } current
+                progress.System.FindSame(finding) is not { } current
                 || progress.System.Selector.GetCodeFindings(current).FirstOrDefault() is not { } code
             )
             {
@@ -66,7 +69,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             }
 
             if (
-                await ApplyCodeFixAsync(progress, new(code.RuleId, code.Evidence[0].At, code.Properties.ClientName))
+                await ApplyCodeFixAsync(
+                    progress,
+                    new(code.RuleId, code.Evidence[0].At, code.Properties.ClientName),
+                    isLast: remaining == 1
+                )
                 is not { } next
             )
             {
@@ -150,7 +157,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     /// <summary>Returns why a second instance must wait for the release of code that other edits change; null if it need not.</summary>
     private Refusal? FindUnreleasedCode(EditedSystem after)
     {
-        var ids = new EditProof(start.Assessment, after.Assessment).FindScaledOutComponents().Select(component => component.Id);
+        var ids = FindScaledOut(start, after).ConvertAll(component => component.Id);
         var released = start.Unedited.System;
         return
             released
@@ -166,15 +173,28 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             : null;
     }
 
-    private async Task<Progress> SpreadAsync(Progress progress, Component component)
+    private async Task<FixProgress> SpreadAsync(FixProgress progress, Component component)
     {
-        var spread = progress.System.Selector.FindHostFinding(finding.TargetId!, component) is { } sharedHost
-            ? await new FindingFixer(progress.System, sharedHost, options, cancellationToken).FixAsync()
-            : null;
-        return spread?.After is { } result ? new(result, progress.Steps.AddRange(spread.Fix.Steps)) : progress;
+        if (progress.System.Selector.FindHostFinding(finding.TargetId!, component) is not { } sharedHost)
+        {
+            return progress;
+        }
+
+        var fixer = new FindingFixer(progress.System, sharedHost, options, cancellationToken)
+        {
+            SharedScan = progress.System.IsShared ? ScanAfterEarlierStepsAsync : null,
+        };
+        var spread = await fixer.FixAsync();
+        return spread.After is { } result ? new(result, progress.Steps.AddRange(spread.Fix.Steps)) : progress;
+
+        async Task<FixProgress> ScanAfterEarlierStepsAsync(FixProgress later, ProposedEdit edit)
+        {
+            var all = await SharedScan!(later with { Steps = progress.Steps.AddRange(later.Steps) }, edit);
+            return all with { Steps = all.Steps[progress.Steps.Length..] };
+        }
     }
 
-    private async Task<Progress> EnableAffinityAsync(Progress progress, Component component)
+    private async Task<FixProgress> EnableAffinityAsync(FixProgress progress, Component component)
     {
         if (new ScaleOutCheck(start.Assessment.System).FindAffinityEndpoint(component) is null)
         {
@@ -193,9 +213,9 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     }
 
     /// <summary>Returns the system in which nothing prevents a second instance; null if an obstacle remains.</summary>
-    private async Task<Progress?> RemoveObstaclesAsync(Component component)
+    private async Task<FixProgress?> RemoveObstaclesAsync(Component component)
     {
-        var progress = new Progress(start, []);
+        var progress = new FixProgress(start, []);
         var obstacles = FindObstacles(start);
         var refusals = new List<Refusal?>();
         var shouldTry =
@@ -265,12 +285,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         };
     }
 
-    private async Task<Progress?> ApplyCodeFixAsync(Progress progress, CodeFindingKey key) =>
+    private async Task<FixProgress?> ApplyCodeFixAsync(FixProgress progress, CodeFindingKey key, bool isLast = false) =>
         options.AllowsCodeFixes && await progress.System.ProposeCodeFixAsync(key, cancellationToken) is { } edit
-            ? await ApplyAsync(progress, edit)
+            ? await ApplyAsync(progress, edit, isLast)
             : null;
 
-    private async Task<FixAttempt?> TryEachAsync(Progress progress, IEnumerable<ProposedEdit> alternatives)
+    private async Task<FixAttempt?> TryEachAsync(FixProgress progress, IEnumerable<ProposedEdit> alternatives)
     {
         foreach (var edit in alternatives)
         {
@@ -284,7 +304,10 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     }
 
     /// <summary>Scans the system with one more edit. Returns null if the edit is refused or changes more than it should.</summary>
-    private async Task<Progress?> ApplyAsync(Progress progress, ProposedEdit edit)
+    /// <param name="progress">The earlier edits.</param>
+    /// <param name="edit">The edit.</param>
+    /// <param name="isLast">True if no edit follows. A later code fix must not see the packages and helpers of other findings.</param>
+    private async Task<FixProgress?> ApplyAsync(FixProgress progress, ProposedEdit edit, bool isLast = false)
     {
         if (
             (
@@ -298,36 +321,47 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return Block(refusal, []);
         }
 
-        var after = await progress.System.ApplyAsync(edit, cancellationToken);
-        var proof = new EditProof(progress.System.Assessment, after.Assessment);
-        if (proof.FindScaledOutComponents().ToList() is [_, ..] scaledOut)
+        var canShare =
+            progress.System.IsShared || (progress.System == start && !edit.ObjectNames.IsEmpty && (isLast || !edit.ChangesCode));
+        var next =
+            canShare && SharedScan is not null
+                ? await SharedScan(progress, edit)
+                : new(await progress.System.ApplyAsync([edit], cancellationToken), progress.Steps.Add(edit));
+        var after = next.System;
+        if (FindScaledOut(progress.System, after) is [_, ..] scaledOut)
         {
-            edit = ScaleOutRemarks.Add(edit, new(after.Assessment.System), scaledOut, progress.Steps, options.PassedRuns);
+            var remarked = ScaleOutRemarks.Add(
+                next.Steps[^1],
+                new(after.Assessment.System),
+                scaledOut,
+                progress.Steps,
+                options.PassedRuns
+            );
+            next = next with { Steps = progress.Steps.Add(remarked) };
         }
 
-        var next = new Progress(after, progress.Steps.Add(edit));
-        if (await progress.System.FindSideEffectAsync(edit, after) is not { } sideEffect)
+        if (after.IsShared || await progress.System.FindSideEffectAsync(edit, after) is not { } sideEffect)
         {
             return next;
         }
 
         // An edit in the wrong place, which does not even resolve the finding, explains nothing.
-        var isEffective = new EditProof(start.Assessment, after.Assessment).IsResolved(finding);
+        var isEffective = after.CompareWith(start).IsResolved(finding);
         return isEffective ? Block(sideEffect with { At = FindFirstChangedLine(edit) }, next.Steps) : null;
     }
 
     /// <summary>Returns the fix if its steps resolve the finding without harm; otherwise null.</summary>
     /// <param name="progress">The steps.</param>
     /// <param name="isPreparation">True if they only remove obstacles, and a later run resolves the finding.</param>
-    private FixAttempt? Confirm(Progress progress, bool isPreparation = false)
+    private FixAttempt? Confirm(FixProgress progress, bool isPreparation = false)
     {
-        var proof = new EditProof(start.Assessment, progress.System.Assessment);
+        var proof = progress.System.CompareWith(start);
         if (!isPreparation && !proof.IsResolved(finding))
         {
             return null;
         }
 
-        var others = start.Selector.ListFindings().Where(other => other != finding && proof.IsResolved(other));
+        var others = proof.Resolved.Where(other => IsOwn(other.NodeId, progress.System) && other != finding);
         var fix = new FindingFix(finding, FixStatus.Fixable)
         {
             Steps = progress.Steps,
@@ -336,10 +370,8 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
                 ? $"The edit assumes that {premise.Statement}."
                 : null,
         };
-        if (
-            (proof.FindHarm(finding) ?? FindUnreleasedCode(progress.System) ?? FindMissingConsent(fix) ?? FindSecretInPatch(fix))
-            is not { } refusal
-        )
+        var harm = progress.System.IsShared ? null : proof.FindHarm([finding]);
+        if ((harm ?? FindUnreleasedCode(progress.System) ?? FindMissingConsent(fix) ?? FindSecretInPatch(fix)) is not { } refusal)
         {
             return new(fix, progress.System);
         }
@@ -347,6 +379,12 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         Block(refusal, progress.Steps);
         return null;
     }
+
+    private List<Component> FindScaledOut(EditedSystem before, EditedSystem after) =>
+        after.CompareWith(before).ScaledOut.FindAll(component => IsOwn(component.Id, after));
+
+    /// <summary>Returns false for a node that the edit of another finding has changed.</summary>
+    private bool IsOwn(string nodeId, EditedSystem after) => !after.IsShared || nodeId == finding.NodeId;
 
     private Refusal? FindMissingConsent(FindingFix fix)
     {
@@ -386,7 +424,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         new(edit.Changes[0].Path, TextHunk.FromChange(edit.Changes[0])[0].Line);
 
     /// <summary>Records the first reason why the finding is not fixed, which is that of the preferred edit. Returns null.</summary>
-    private Progress? Block(Refusal refusal, ImmutableArray<ProposedEdit> steps)
+    private FixProgress? Block(Refusal refusal, ImmutableArray<ProposedEdit> steps)
     {
         if (_failure.Refusal is null)
         {
@@ -395,7 +433,4 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
 
         return null;
     }
-
-    /// <summary>The edits that were made so far for this finding, and the system after them.</summary>
-    private sealed record Progress(EditedSystem System, ImmutableArray<ProposedEdit> Steps);
 }

@@ -6,17 +6,12 @@ namespace Spof.Fixing;
 /// <param name="cancellationToken">Cancels the scans.</param>
 internal sealed class FixPlanner(EditedSystem original, FixOptions options, CancellationToken cancellationToken)
 {
-    /// <summary>Returns the fixes that work alone. Each applies to the original files, so a user can choose any one of them.</summary>
-    public async Task<List<FindingFix>> ListIndependentFixesAsync(IEnumerable<Finding> findings)
-    {
-        var fixes = new List<FindingFix>();
-        foreach (var finding in findings)
-        {
-            fixes.Add((await FixAsync(original, finding)).Fix);
-        }
+    private readonly List<FindingFix> _fixes = [];
+    private readonly Dictionary<Finding, FindingFix> _resultsOnOriginal = new(ReferenceEqualityComparer.Instance);
 
-        return fixes.FindAll(fix => fix.Status == FixStatus.Fixable);
-    }
+    /// <summary>Returns the fixes that work alone. Each applies to the original files, so a user can choose any one of them.</summary>
+    public async Task<List<FindingFix>> ListIndependentFixesAsync(IEnumerable<Finding> findings) =>
+        (await FixEachAsync(original, findings)).FindAll(IsFixable);
 
     /// <summary>
     /// Returns the fixes that work alone and together. A fix can reveal the next weakness of its component,
@@ -26,57 +21,103 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
     public async Task<FixPlan> CreatePlanAsync(Func<Finding, bool> isSelected)
     {
         var system = original;
-        var fixes = new List<FindingFix>();
-        var failures = new Dictionary<Finding, FindingFix>(ReferenceEqualityComparer.Instance);
-        List<FindingFix> open;
-        int fixCount;
-        do
+        while (true)
         {
-            (fixCount, open) = (fixes.Count, []);
-            foreach (var listed in system.Selector.ListFindings().Where(isSelected).ToList())
+            var results = await FixEachAsync(system, system.Selector.ListFindings().Where(isSelected));
+            results = await RequireSuccessAloneAsync(results, system);
+            if (!results.Exists(IsFixable))
             {
-                if (EditProof.FindSame(listed, system.Assessment) is not { } finding)
-                {
-                    continue;
-                }
-
-                // A finding belongs to one scan, so this skips only what has already failed with the same files.
-                var attempt = failures.TryGetValue(finding, out var failure)
-                    ? new(failure)
-                    : await FixTogetherAsync(system, finding);
-                if (attempt.After is null)
-                {
-                    failures[finding] = attempt.Fix;
-                    open.Add(attempt.Fix);
-                }
-                else
-                {
-                    fixes.Add(attempt.Fix);
-                    system = attempt.After;
-                }
+                return new(original.Assessment.System, [.. _fixes, .. results]);
             }
-        } while (fixes.Count > fixCount);
 
-        return new(original.Assessment.System, [.. fixes, .. open]);
+            var edited = await ApplyAllAsync(results.FindAll(IsFixable), system);
+            system = await edited.AddAdviceAsync(cancellationToken);
+        }
     }
 
-    /// <summary>Fixes a finding after the earlier fixes, and checks that the fix also works without them.</summary>
-    private async Task<FixAttempt> FixTogetherAsync(EditedSystem system, Finding finding)
+    private static bool IsFixable(FindingFix fix) => fix.Status == FixStatus.Fixable;
+
+    /// <summary>Returns the first fix, and the later ones that are independent of all before them.</summary>
+    private static List<FindingFix> SelectIndependent(List<FindingFix> fixes)
     {
-        var together = await FixAsync(system, finding);
-        if (
-            together.After is null
-            || system == original
-            || EditProof.FindSame(finding, original.Assessment) is not { } originalFinding
-        )
+        var (footprint, independent) = (new Footprint(), new List<FindingFix>());
+        foreach (var fix in fixes.Where(fix => !footprint.Overlaps(fix.Finding, fix.Steps)))
         {
-            return together;
+            footprint.Add(fix.Finding, fix.Steps);
+            independent.Add(fix);
         }
 
-        var alone = await FixAsync(original, originalFinding);
-        return alone.After is null ? alone : together;
+        return independent;
     }
 
-    private Task<FixAttempt> FixAsync(EditedSystem system, Finding finding) =>
-        new FindingFixer(system, finding, options, cancellationToken).FixAsync();
+    /// <summary>Replaces each fix that works only after other edits with its failure without them.</summary>
+    private async Task<List<FindingFix>> RequireSuccessAloneAsync(List<FindingFix> results, EditedSystem system)
+    {
+        var findings = results.Where(IsFixable).Select(fix => original.FindSame(fix.Finding)).OfType<Finding>();
+        var alone =
+            system == original
+                ? results
+                : await FixEachAsync(original, findings.Where(finding => !_resultsOnOriginal.ContainsKey(finding)));
+        alone.ForEach(fix => _resultsOnOriginal[original.FindSame(fix.Finding) ?? fix.Finding] = fix);
+        return results.ConvertAll(fix =>
+            IsFixable(fix) && original.FindSame(fix.Finding) is { } same && !IsFixable(_resultsOnOriginal[same])
+                ? _resultsOnOriginal[same]
+                : fix
+        );
+    }
+
+    /// <summary>Applies fixes of which each works alone. One that depends on another is made again after it.</summary>
+    private async Task<EditedSystem> ApplyAllAsync(List<FindingFix> pending, EditedSystem start)
+    {
+        var system = start;
+        while (pending.Count > 0)
+        {
+            var next = SelectIndependent(pending);
+            var current = system == start ? next : await FixEachAsync(system, next.Select(fix => system.FindSame(fix.Finding)!));
+            (system, var postponed) = await ApplyTogetherAsync(current.FindAll(IsFixable), system);
+            var done = next.Where((_, index) => !postponed.Contains(current[index])).ToHashSet();
+            pending.RemoveAll(fix => done.Contains(fix) || system.FindSame(fix.Finding) is null);
+        }
+
+        return system;
+    }
+
+    /// <summary>Applies the first fix, and those that a scan confirms together with it. Returns the others.</summary>
+    private async Task<(EditedSystem After, HashSet<FindingFix> Postponed)> ApplyTogetherAsync(
+        List<FindingFix> fixes,
+        EditedSystem system
+    )
+    {
+        for (var count = fixes.Count; count > 0; count /= 2)
+        {
+            var (sequence, applied, postponed) = (new EditSequence(system), new List<FindingFix>(), fixes.ToHashSet());
+            foreach (var fix in fixes.Take(count))
+            {
+                if (sequence.TryAdd(fix.Steps) is { } steps)
+                {
+                    applied.Add(fix with { Steps = steps });
+                    postponed.Remove(fix);
+                }
+            }
+
+            var after = await system.ApplyAsync(sequence.Edits, cancellationToken);
+            var proof = after.CompareWith(system);
+            if (
+                applied.Count == 1
+                || (
+                    applied.SelectMany(fix => fix.Resolves).All(proof.IsResolved)
+                    && (proof.FindNewUnknown() ?? proof.FindHarm(applied.ConvertAll(fix => fix.Finding))) is null
+                )
+            )
+            {
+                _fixes.AddRange(applied);
+                return (after, postponed);
+            }
+        }
+
+        return (system, []);
+    }
+
+    private Task<List<FindingFix>> FixEachAsync(EditedSystem system, IEnumerable<Finding> findings) =>
+        new FixBatch(system, options, cancellationToken).FixEachAsync(findings);
 }

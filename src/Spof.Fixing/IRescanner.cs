@@ -5,7 +5,12 @@ using Spof.Fixing.Manifests;
 namespace Spof.Fixing;
 
 /// <summary>The result of a scan, with the inputs that are needed to propose and check edits.</summary>
-internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests);
+internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests)
+{
+    public FindingIndex Findings => field ??= new(Assessment);
+
+    public EditSelector Selector => field ??= new(Assessment);
+}
 
 /// <summary>Repeats a scan with the same options, to confirm an edit.</summary>
 internal interface IRescanner
@@ -16,6 +21,7 @@ internal interface IRescanner
 
     /// <summary>Scans the files, including the current <see cref="UnsavedFiles"/>.</summary>
     /// <param name="code">The code model to reuse; null to read the code again.</param>
+    /// <param name="includesAdvice">True to compute the advice, which orders and words the fixes but confirms none.</param>
     /// <param name="cancellationToken">Cancels the scan.</param>
-    Task<EditableScan> ScanAsync(CodeModel? code, CancellationToken cancellationToken);
+    Task<EditableScan> ScanAsync(CodeModel? code, bool includesAdvice, CancellationToken cancellationToken);
 }

@@ -62,7 +62,12 @@ internal static class CommandLine
         }
         catch (OperationCanceledException problem)
         {
-            await WriteErrorAsync(error, problem is CommandTimeoutException ? problem.Message : "The command was canceled.");
+            await WriteErrorAsync(
+                error,
+                problem is CommandTimeoutException
+                    ? problem.Message
+                    : $"The command was canceled. {CurrentProcess.DescribeTime()}"
+            );
             return (int)ExitCode.Cancelled;
         }
         catch (NothingToAnalyzeException problem)

@@ -37,7 +37,6 @@ internal static class FactExtractor
 
             Sinks = EndpointSinks.Extract(context, trees, cancellationToken),
             FirstAffinityEndpoint = AffinityEndpoints.FindFirst(context, cancellationToken),
-            ProcessLocalUses = new ProcessLocalUses(context, trees, cancellationToken).Find(),
             FilesWithDeadlines = CustomDeadlines.FindFiles(trees, cancellationToken),
             HasGrpcDeadlines = clients.Facts.Any(c => c.IsGrpc) && CustomDeadlines.MayExistForGrpcIn(trees, cancellationToken),
             OutageBehaviors = libraries.ToDictionary(

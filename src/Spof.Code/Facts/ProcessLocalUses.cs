@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
+using Spof.Code.Mapping;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Rules;
@@ -13,8 +14,8 @@ namespace Spof.Code.Facts;
 /// </summary>
 internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<SyntaxTree> trees, CancellationToken cancellationToken)
 {
-    public const string SharedMemory = "memory that requests share";
-    public const string Cache = "a memory cache that does more than save a read";
+    private const string SharedMemory = "memory that requests share";
+    private const string Cache = "a memory cache that does more than save a read";
 
     /// <summary>More than one use of a kind is kept, because a program may not run all code of a library.</summary>
     private const int MaxUsesOfKind = 8;
@@ -38,7 +39,7 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
     private readonly UnusedClassFinder _unusedClasses = new(context, trees, cancellationToken) { SearchesAllProjects = true };
 
     /// <summary>Returns the uses, each with a noun phrase that describes it.</summary>
-    public List<(string Description, Location Location)> Find() =>
+    public ImmutableArray<ProcessLocalUse> Find() =>
         [
             .. Describe("a lock around a write", FindSyntax<LockStatementSyntax>("lock").Where(IsAroundStoreWrite)),
             .. Describe("a timer", FindTimers()),
@@ -82,10 +83,12 @@ internal sealed class ProcessLocalUses(FactContext context, IReadOnlyList<Syntax
             .OfType<InvocationExpressionSyntax>()
             .Any(call => SyntaxNameIndex.GetSimpleName(call) == nameof(File.Delete));
 
-    private IEnumerable<(string, Location)> Describe(string description, IEnumerable<SyntaxNode> uses) =>
+    private IEnumerable<ProcessLocalUse> Describe(string description, IEnumerable<SyntaxNode> uses) =>
         uses.Where(use => _unusedClasses.FindUnusedContainingClass(use) is null)
             .Take(MaxUsesOfKind)
-            .Select(use => (description, use.GetLocation()));
+            .Select(use => EvidenceMapper.ToEvidence(use.GetLocation()))
+            .OfType<Evidence>()
+            .Select(evidence => new ProcessLocalUse(description, evidence.At, description is SharedMemory or Cache));
 
     private bool IsAroundStoreWrite(SyntaxNode use) => GetOperation(use)?.Descendants().Any(IsStoreWrite) == true;
 

@@ -12,17 +12,6 @@ internal static class FactSummaries
             Clients = [.. facts.Clients.Select(Summarize)],
             HasConnections = facts.Connections.Count > 0,
             AffinityEndpoint = ToEvidence(facts.FirstAffinityEndpoint),
-            ProcessLocalUses =
-            [
-                .. from use in facts.ProcessLocalUses
-                let evidence = ToEvidence(use.Location)
-                where evidence is not null
-                select new ProcessLocalUse(
-                    use.Description,
-                    evidence.At,
-                    use.Description is Facts.ProcessLocalUses.SharedMemory or Facts.ProcessLocalUses.Cache
-                ),
-            ],
             CandidateCallCount = facts.CandidateCallCount,
             BoundCallCount = facts.BoundCallCount,
             NameMatchedCallCount = facts.NameMatchedCallCount,

@@ -26,7 +26,7 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
     private bool _isSampling;
 
     /// <summary>The elapsed time of all work, by the phase with which it was started.</summary>
-    public PhaseTimer Timer { get; } = new(TimeProvider.System);
+    public PhaseTimer Timer { get; } = new(TimeProvider.System, process is null ? null : PhaseTimer.Process);
 
     /// <summary>Monitors work until the result is disposed.</summary>
     /// <param name="phase">A description of the work that follows "while" in messages.</param>
@@ -138,6 +138,6 @@ internal sealed class ResourceMonitor(IMonitoredProcess? process, Func<ResourceU
         // Name the most expensive unit, or else the innermost phase.
         var work = _runningWork.OrderBy(work => work.CpuSeconds).Last();
         var location = work.Position is null or { Path: "." } ? "" : $" ({work.Position.Path})";
-        return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{location}. Nothing was written. {ScanBudget.RaiseLimitsAdvice}";
+        return $"The scan exceeded its limit of {limit.ToString(CultureInfo.InvariantCulture)} while {work.Phase}{location}. Nothing was written. {ScanBudget.RaiseLimitsAdvice} {Timer.DescribeLongest()}".TrimEnd();
     }
 }

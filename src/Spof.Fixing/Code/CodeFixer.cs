@@ -51,21 +51,23 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
             return null;
         }
 
-        var multiTargeted = projects
+        var edited = projects
             .Select(project => project.File)
-            .FirstOrDefault(project =>
-                !project.UnselectedFrameworks.IsEmpty
-                && texts.Exists(text =>
+            .Where(project =>
+                texts.Exists(text =>
                     Path.GetFullPath(text.Path, _root.Folder)
                         .StartsWith(project.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
                 )
-            );
+            )
+            .ToList();
+        var multiTargeted = edited.Find(project => !project.UnselectedFrameworks.IsEmpty);
         var frameworkReason = multiTargeted is null
             ? null
             : $"The edit was compiled for only one target framework of {multiTargeted.AssemblyName}.";
         return new(Phrases.Uncapitalize(edit.Title))
         {
             Changes = [.. changes!],
+            ObjectNames = [.. edited.Select(project => project.Path)],
             ChangesCode = true,
             Caution = edit.Caution,
             UnsafeReason = edit.UnsafeReason ?? frameworkReason,

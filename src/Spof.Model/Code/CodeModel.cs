@@ -130,7 +130,7 @@ public sealed record CodeProject
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Evidence? AffinityEndpoint { get; init; }
 
-    /// <summary>Examples of the code that may rely on being the only process; empty in a result read from a file.</summary>
+    /// <summary>Examples of the code that may rely on being the only process; empty unless the scan is one of <c>spof fix</c>.</summary>
     [JsonIgnore]
     public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; init; } = [];
 

@@ -12,9 +12,6 @@ public sealed record ProjectFactSummary
     /// <inheritdoc cref="CodeProject.AffinityEndpoint"/>
     public Evidence? AffinityEndpoint { get; init; }
 
-    /// <inheritdoc cref="CodeProject.ProcessLocalUses"/>
-    public ImmutableArray<ProcessLocalUse> ProcessLocalUses { get; init; } = [];
-
     /// <inheritdoc cref="LoadQuality.Candidates"/>
     public int CandidateCallCount { get; init; }
 
@@ -59,3 +56,7 @@ public sealed record ProjectRuleResult
 /// <summary>The decompiled source of an assembly, as the cache stores it.</summary>
 /// <param name="Files">For each type, an AES initialization vector followed by the encrypted UTF-8 text.</param>
 public sealed record EncryptedSources(byte[][] Files);
+
+/// <summary>The code of a project that may rely on being the only process.</summary>
+/// <param name="Uses">Some examples of each kind.</param>
+public sealed record ProjectProcessLocalUses(ImmutableArray<ProcessLocalUse> Uses);

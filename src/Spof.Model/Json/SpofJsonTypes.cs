@@ -11,6 +11,7 @@ namespace Spof.Model.Json;
 [JsonSerializable(typeof(CodeModel))]
 [JsonSerializable(typeof(ProjectFactSummary))]
 [JsonSerializable(typeof(ProjectDependencies))]
+[JsonSerializable(typeof(ProjectProcessLocalUses))]
 [JsonSerializable(typeof(ProjectRuleResult))]
 [JsonSerializable(typeof(ProgramAnalysisResult))]
 [JsonSerializable(typeof(EncryptedSources))]

@@ -41,6 +41,37 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         return hunks;
     }
 
+    /// <summary>Returns the same change for another version of its file; null if that differs at the changed lines.</summary>
+    /// <param name="change">The change.</param>
+    /// <param name="text">The other version; null if the file does not exist there.</param>
+    public static FileChange? Rebase(FileChange change, string? text)
+    {
+        if (change.IsNewFile || text is null || text == change.Before)
+        {
+            return text == (change.IsNewFile ? null : change.Before) ? change : null;
+        }
+
+        var (own, others) = (FromChange(change), FromChange(change with { After = text }));
+        if (own.Exists(hunk => others.Exists(hunk.ConflictsWith)))
+        {
+            return null;
+        }
+
+        var lines = SplitLines(text).ToList();
+        foreach (var hunk in Enumerable.Reverse(own))
+        {
+            var shift = others.Where(other => other.Line < hunk.Line).Sum(other => other.Added.Length - other.Removed.Length);
+            lines.RemoveRange(hunk.Line - 1 + shift, hunk.Removed.Length);
+            lines.InsertRange(hunk.Line - 1 + shift, hunk.Added);
+        }
+
+        return change with
+        {
+            Before = text,
+            After = string.Concat(lines),
+        };
+    }
+
     /// <summary>Returns the replacements that make a change, or null if the new text would show a secret.</summary>
     public static List<TextReplacement>? ListReplacements(IEnumerable<FileChange> changes)
     {
@@ -68,6 +99,13 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
 
         SourcePosition GetPosition(int offset) =>
             new(Path, Line + before.AsSpan(0, offset).Count('\n'), offset - before.AsSpan(0, offset).LastIndexOf('\n'));
+    }
+
+    /// <summary>Adjacent hunks conflict unless both only replace lines, because the order of added lines would be a guess.</summary>
+    private bool ConflictsWith(TextHunk other)
+    {
+        var gap = Math.Max(other.Line - Line - Removed.Length, Line - other.Line - other.Removed.Length);
+        return gap < 0 || (gap == 0 && (Added.Length != Removed.Length || other.Added.Length != other.Removed.Length));
     }
 
     internal static string[] SplitLines(string text)

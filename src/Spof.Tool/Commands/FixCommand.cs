@@ -59,7 +59,7 @@ internal sealed partial class FixCommand
     )
     {
         var shouldWrite = parsed.GetValue(_write);
-        var request = _scan.CreateRequest(parsed) with { Compilations = new() };
+        var request = _scan.CreateRequest(parsed) with { Compilations = new(), ShouldFindProcessLocalUses = true };
         using var repositoryLock = shouldWrite ? await RepositoryFile.LockAsync(request.Root, stderr, cancellationToken) : null;
         var (plan, files) = await TimeoutRunner.RunAsync(
             parsed.GetValue(_scan.TimeoutOption),
@@ -125,7 +125,7 @@ internal sealed partial class FixCommand
             PassedRuns = new ProofFiles(request).ReadPassedRuns(system),
             IsForPatch = _scan.Output.GetFormat(parsed) == DiffFormat,
         };
-        var original = new EditedSystem(new Rescanner(request), scan);
+        var original = new EditedSystem(new Rescanner(request, progress), scan);
         var plan = await new FixPlanner(original, options, cancellationToken).CreatePlanAsync(
             CreateFilter(parsed, scan.Assessment)
         );

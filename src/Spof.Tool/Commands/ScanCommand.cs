@@ -95,6 +95,7 @@ internal static class ScanCommand
                     everyStep: detail == TextDetail.Diagnostic
                 ).Start();
                 var scanDuration = TimeSpan.Zero;
+                var isOverLimit = false;
                 ScanBudget? budget = null;
                 var (renderedReports, gate) = await TimeoutRunner.RunAsync(
                     parsed.GetValue(options.TimeoutOption),
@@ -112,6 +113,11 @@ internal static class ScanCommand
                     stderr.WriteLine(
                         $"time: {scanDuration.TotalSeconds:0.0} s to scan, {writeDuration.TotalSeconds:0.0} s to write {targets.Count} {noun}"
                     );
+                }
+
+                if (isOverLimit && CurrentProcess.DescribeTime() is [_, ..] times)
+                {
+                    stderr.WriteLine($"spof: The scan reached a limit. {times}");
                 }
 
                 if (!isSilent || gate.Code != ExitCode.Passed)
@@ -135,6 +141,7 @@ internal static class ScanCommand
                                 ? new()
                                 : CompilationCache.None,
                     };
+                    progress.Show(baselines.HasExplicitBaseline(parsed) ? "Reading the base version" : ProgressLine.FirstPhase);
                     var baseline = resultFile is null ? await baselines.LoadAsync(parsed, request, timeoutToken) : null;
                     request = baseline?.PrepareGate(request) ?? request;
                     var failOnSeverity = parsed.GetValue(failOn) is { } text
@@ -143,6 +150,8 @@ internal static class ScanCommand
                     var assessment = resultFile is null
                         ? await ScanAndCompareAsync(request, baseline, fixScope, timeoutToken)
                         : AssessmentSource.ReadResult(resultFile);
+                    progress.Show("Preparing the reports");
+                    isOverLimit = assessment.System.Gaps.Any(gap => gap.IsOverLimit);
                     using var monitored = budget?.StartMonitoring("preparing the reports");
                     scanDuration = watch.Elapsed;
                     var gateResult = QualityGate.Evaluate(
@@ -179,6 +188,7 @@ internal static class ScanCommand
                 )
                 {
                     budget = request.CreateBudget();
+                    progress.Show(ProgressLine.FirstPhase);
                     var assessment =
                         fixScope == ReportFixScope.None
                             ? await ScanPipeline.RunAsync(request, budget, progress, timeoutToken)

@@ -1,8 +1,8 @@
 using Spof.Analysis;
-using Spof.Code;
 using Spof.Files;
 using Spof.Manifests.Owners;
 using Spof.Model.Json;
+using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
 
@@ -24,7 +24,7 @@ internal static class FragmentScan
         ScanRequest request,
         string name,
         IEnumerable<string> options,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     )
     {

@@ -2,7 +2,7 @@ using Spof.Code;
 
 namespace Spof.Tool.Output;
 
-/// <summary>Shows scan progress: one line that is updated on a terminal, or a new line every ten seconds elsewhere.</summary>
+/// <summary>Shows scan progress: one line that is updated on a terminal, or elsewhere a new line after five seconds and then every ten.</summary>
 /// <param name="stderr">The writer that receives the progress.</param>
 /// <param name="enabled">False to hide the progress line.</param>
 /// <param name="everyStep">True to write each step on its own line, with the elapsed time.</param>
@@ -16,6 +16,9 @@ internal sealed class ProgressLine(
     TimeProvider? clock = null
 ) : IProgress<CodeProgress>, IDisposable
 {
+    /// <summary>The text before the first report.</summary>
+    public const string FirstPhase = "Reading the files";
+
     /// <summary>The number of columns that every terminal is assumed to have.</summary>
     private const int MinTerminalWidth = 80;
 
@@ -31,17 +34,17 @@ internal sealed class ProgressLine(
         ?? (!Console.IsErrorRedirected && stderr == Console.Error && Environment.GetEnvironmentVariable("TERM") != "dumb");
     private readonly TimeProvider _clock = clock ?? TimeProvider.System;
     private readonly long _start = (clock ?? TimeProvider.System).GetTimestamp();
-    private TimeSpan _lastRedirectedWriteTime;
+    private TimeSpan _nextRedirectedWriteTime = RedirectedOutputInterval / 2;
     private bool _isLineVisible;
-    private string _text = "Reading the files";
+    private string _text = FirstPhase;
     private ITimer? _timer;
 
     private TimeSpan Elapsed => _clock.GetElapsedTime(_start);
 
-    /// <summary>Updates the line on a terminal every second until <see cref="Clear"/> is called. Returns this instance.</summary>
+    /// <summary>Keeps showing the progress until <see cref="Clear"/> is called. Returns this instance.</summary>
     public ProgressLine Start()
     {
-        if (enabled && _isTerminal && !everyStep)
+        if (enabled && !everyStep && (isTerminal is not null || stderr == Console.Error))
         {
             _timer = _clock.CreateTimer(_ => Refresh(), state: null, RefreshInterval, RefreshInterval);
         }
@@ -65,22 +68,15 @@ internal sealed class ProgressLine(
                 return;
             }
 
-            if (!enabled || Elapsed < InitialDelay)
-            {
-                return;
-            }
-
-            if (_isTerminal)
+            if (enabled && _isTerminal && Elapsed >= InitialDelay)
             {
                 WriteTerminalLine();
             }
-            else if (Elapsed - _lastRedirectedWriteTime >= RedirectedOutputInterval)
-            {
-                stderr.WriteLine(_text);
-                _lastRedirectedWriteTime = Elapsed;
-            }
         }
     }
+
+    /// <summary>Sets the phase that the next update shows.</summary>
+    public void Show(string phase) => _text = phase;
 
     public void Clear()
     {
@@ -104,7 +100,7 @@ internal sealed class ProgressLine(
         {
             return value.Done < value.Total
                 ? $"Building call graphs: {value.Done} of {value.Total} programs"
-                : "Analyzing the system";
+                : "Running the code rules";
         }
 
         if (value.Done == value.Total)
@@ -120,9 +116,14 @@ internal sealed class ProgressLine(
     {
         lock (_lock)
         {
-            if (_timer is not null)
+            if (_timer is not null && _isTerminal)
             {
                 WriteTerminalLine();
+            }
+            else if (_timer is not null && Elapsed >= _nextRedirectedWriteTime)
+            {
+                stderr.WriteLine($"{Elapsed.TotalSeconds:0} s  {_text}");
+                _nextRedirectedWriteTime = Elapsed + RedirectedOutputInterval;
             }
         }
     }

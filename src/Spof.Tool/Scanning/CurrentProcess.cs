@@ -11,6 +11,9 @@ internal sealed class CurrentProcess : IMonitoredProcess
     /// </summary>
     public static CurrentProcess? MonitoredInstance { get; set; }
 
+    /// <summary>Returns a sentence about the longest phases of this command; empty if it is not monitored or was short.</summary>
+    public static string DescribeTime() => MonitoredInstance is null ? "" : PhaseTimer.Process.DescribeLongest();
+
     /// <summary>Writes one line to standard error and ends the process. Handlers of process exit still run.</summary>
     public static void Exit(ExitCode code, string message)
     {

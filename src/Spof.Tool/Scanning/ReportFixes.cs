@@ -1,6 +1,6 @@
-using Spof.Code;
 using Spof.Files;
 using Spof.Fixing;
+using Spof.Tool.Output;
 
 namespace Spof.Tool.Scanning;
 
@@ -24,7 +24,7 @@ internal static class ReportFixes
     public static async Task<Assessment> ScanAsync(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         ReportFixScope scope,
         CancellationToken cancellationToken
     )
@@ -36,7 +36,7 @@ internal static class ReportFixes
             return assessment;
         }
 
-        var system = new EditedSystem(new Rescanner(request), scan);
+        var system = new EditedSystem(new Rescanner(request, progress), scan);
         var findings = system
             .Selector.ListFindings()
             .Where(finding => assessment.Findings.Contains(finding) && finding.Level >= FindingLevel.Warning)

@@ -1,11 +1,12 @@
 using Spof.Code;
 using Spof.Files;
 using Spof.Fixing;
+using Spof.Tool.Output;
 
 namespace Spof.Tool.Scanning;
 
 /// <inheritdoc/>
-internal sealed class Rescanner(ScanRequest original) : IRescanner
+internal sealed class Rescanner(ScanRequest original, ProgressLine? progress = null) : IRescanner
 {
     // Edited text must not enter the cache on disk, or evict what the unedited files need from the one in memory.
     private readonly ScanRequest _request = original with
@@ -15,19 +16,25 @@ internal sealed class Rescanner(ScanRequest original) : IRescanner
         Compilations = original.Compilations.CreateChild(),
     };
 
+    private int _scanCount;
+
     public ScanRoot Root { get; } = new(original.Root, original.Folder);
 
     public CodeReaderOptions CreateCodeReaderOptions() =>
         ScanPipeline.CreateCodeReaderOptions(_request, new(_request.LimitFactor));
 
-    public Task<EditableScan> ScanAsync(CodeModel? code, CancellationToken cancellationToken) =>
-        ScanPipeline.RunEditableAsync(
+    public Task<EditableScan> ScanAsync(CodeModel? code, bool includesAdvice, CancellationToken cancellationToken)
+    {
+        progress?.Show($"Confirming edits: scan {++_scanCount}");
+        return ScanPipeline.RunEditableAsync(
             _request with
             {
                 Code = code,
+                IncludesAdvice = includesAdvice,
             },
             new(_request.LimitFactor),
             progress: null,
             cancellationToken
         );
+    }
 }

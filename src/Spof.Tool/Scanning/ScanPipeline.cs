@@ -6,6 +6,7 @@ using Spof.Linking;
 using Spof.Manifests;
 using Spof.Manifests.Scanning;
 using Spof.Proving.Observations;
+using Spof.Tool.Output;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Scanning;
@@ -17,11 +18,8 @@ namespace Spof.Tool.Scanning;
 internal static class ScanPipeline
 {
     /// <summary>Runs a scan with a new budget (its limits on steps, CPU time and memory).</summary>
-    public static Task<Assessment> RunAsync(
-        ScanRequest request,
-        IProgress<CodeProgress>? progress,
-        CancellationToken cancellationToken
-    ) => RunAsync(request, request.CreateBudget(), progress, cancellationToken);
+    public static Task<Assessment> RunAsync(ScanRequest request, ProgressLine? progress, CancellationToken cancellationToken) =>
+        RunAsync(request, request.CreateBudget(), progress, cancellationToken);
 
     /// <summary>
     /// Runs a scan with the caller's budget, which the caller can continue to use, for example for the reports.
@@ -29,7 +27,7 @@ internal static class ScanPipeline
     public static async Task<Assessment> RunAsync(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     )
     {
@@ -43,7 +41,7 @@ internal static class ScanPipeline
     /// </summary>
     public static Task<SystemModel> LinkAllProgramsAsync(
         ScanRequest request,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     )
     {
@@ -76,7 +74,7 @@ internal static class ScanPipeline
     public static async Task<EditableScan> RunEditableAsync(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     )
     {
@@ -102,7 +100,12 @@ internal static class ScanPipeline
         {
             var assessment = SystemAnalyzer.Analyze(
                 system,
-                new AnalysisOptions { MaxOrder = request.MaxCutSetOrder, LoadFactor = request.LoadFactor },
+                new AnalysisOptions
+                {
+                    MaxOrder = request.MaxCutSetOrder,
+                    LoadFactor = request.LoadFactor,
+                    ShouldRecommendFixes = request.IncludesAdvice,
+                },
                 cancellationToken
             );
             assessment = SystemAnalyzer.ApplySettings(assessment, request.Settings, request.Risks, request.Today);
@@ -116,7 +119,7 @@ internal static class ScanPipeline
     public static Task<PartialSystem> ReadPartialSystemAsync(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     ) => ReadAndLinkAsync(request, budget, progress, Linker.LinkAsFragment, linked => linked.System, null, cancellationToken);
 
@@ -126,14 +129,14 @@ internal static class ScanPipeline
     private static async Task<T> ReadAndLinkAsync<T>(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         Func<CodeModel, ManifestModel, LinkOptions, T> link,
         Func<T, SystemModel> getSystem,
         ManifestSources? sources,
         CancellationToken cancellationToken
     )
     {
-        using var monitored = budget.StartMonitoring("reading the files");
+        using var monitored = budget.StartMonitoring(PhaseTimer.ReadingPhase);
         var manifestOptions = CreateManifestReaderOptions(request, budget) with { Sources = sources };
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
         var code = request.Code ?? await ReadCodeAsync(request, budget, progress, cancellationToken);
@@ -163,6 +166,7 @@ internal static class ScanPipeline
             IncludesAlternatives = request.IncludesAlternatives,
             BaselineTargets = request.BaselineTargets,
         };
+        progress?.Show("Analyzing the system");
         const string Linking = "linking code and manifests";
         var linked = budget.Run(Linking, () => InternalErrors.RunPhase(Linking, () => link(code, manifestModel, options)));
         var system = getSystem(linked);
@@ -211,7 +215,7 @@ internal static class ScanPipeline
     private static async Task<CodeModel> ReadCodeAsync(
         ScanRequest request,
         ScanBudget budget,
-        IProgress<CodeProgress>? progress,
+        ProgressLine? progress,
         CancellationToken cancellationToken
     )
     {
@@ -269,6 +273,7 @@ internal static class ScanPipeline
             ShouldRestorePackages = request.ShouldRestorePackages,
             IgnoredPackages = request.IgnoredPackages,
             ShouldSkipEntryPoints = request.ShouldSkipRouteAnalysis,
+            ShouldFindProcessLocalUses = request.ShouldFindProcessLocalUses,
             BinaryLogPath = request.BinaryLog,
             CacheFolder = request.CacheFolder,
             Compilations = request.Compilations,

@@ -51,6 +51,9 @@ internal sealed record ScanRequest
     /// <summary>The maximum number of failures in a minimal cut set.</summary>
     public int MaxCutSetOrder { get; init; } = AnalysisOptions.Default.MaxOrder;
 
+    /// <inheritdoc cref="AnalysisOptions.ShouldRecommendFixes"/>
+    public bool IncludesAdvice { get; init; } = true;
+
     /// <summary>The factor by which every declared or derived load is multiplied.</summary>
     public decimal LoadFactor { get; init; } = 1;
 
@@ -65,6 +68,9 @@ internal sealed record ScanRequest
 
     /// <summary>Whether the call-graph analysis of routes, consumers and jobs is skipped.</summary>
     public bool ShouldSkipRouteAnalysis { get; init; }
+
+    /// <inheritdoc cref="Code.CodeReaderOptions.ShouldFindProcessLocalUses"/>
+    public bool ShouldFindProcessLocalUses { get; init; }
 
     /// <summary>The folder that caches code analysis results between scans; null to disable the cache.</summary>
     public string? CacheFolder { get; init; }

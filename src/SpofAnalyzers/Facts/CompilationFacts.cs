@@ -20,9 +20,6 @@ internal sealed record CompilationFacts
     /// <summary>The first SignalR or Blazor Server endpoint that needs session affinity. Null if there is none.</summary>
     public Location? FirstAffinityEndpoint { get; init; }
 
-    /// <summary>The code that may rely on being the only process, each with a noun phrase that describes it.</summary>
-    public IReadOnlyList<(string Description, Location Location)> ProcessLocalUses { get; init; } = [];
-
     /// <summary>The files that cancel some calls before their client's timeout expires.</summary>
     public IReadOnlyList<SyntaxTree> FilesWithDeadlines { get; init; } = [];
 

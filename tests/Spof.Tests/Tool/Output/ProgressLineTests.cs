@@ -12,6 +12,7 @@ public sealed class ProgressLineTests
         var clock = new ManualClock();
         using var output = new StringWriter { NewLine = "\n" };
         using var line = new ProgressLine(output, enabled, everyStep: false, isTerminal, clock);
+        using var started = isTerminal ? null : line.Start();
         foreach (var (seconds, progress) in steps)
         {
             clock.Advance(seconds);
@@ -58,7 +59,7 @@ public sealed class ProgressLineTests
     }
 
     [Fact]
-    public void Without_a_terminal_a_plain_line_is_printed_at_most_every_ten_seconds()
+    public void Without_a_terminal_a_plain_line_is_printed_after_five_seconds_and_then_every_ten()
     {
         var shown = RenderProgress(
             false,
@@ -66,7 +67,11 @@ public sealed class ProgressLineTests
             [.. Enumerable.Range(1, 29).Select(i => (1, new CodeProgress(i, 30, "A.csproj", "B.csproj")))]
         );
         Assert.Equal(
-            "Reading C#: 10 of 30 projects, waiting for B.csproj\nReading C#: 20 of 30 projects, waiting for B.csproj\n",
+            string.Concat(
+                Enumerable
+                    .Range(0, 3)
+                    .Select(i => $"{5 + (10 * i)} s  Reading C#: {4 + (10 * i)} of 30 projects, waiting for B.csproj\n")
+            ),
             shown
         );
     }
@@ -84,7 +89,7 @@ public sealed class ProgressLineTests
     public void A_name_from_the_repository_cannot_inject_escape_sequences() =>
         Assert.DoesNotContain(
             "\u001b[31m",
-            RenderProgress(false, true, (10, Step with { Slowest = "\u001b[31mred.csproj" })),
+            RenderProgress(true, true, (10, Step with { Slowest = "\u001b[31mred.csproj" })),
             StringComparison.Ordinal
         );
 }

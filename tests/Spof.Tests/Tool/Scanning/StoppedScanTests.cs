@@ -65,7 +65,10 @@ public sealed class StoppedScanTests
         var (code, output, error) = await SpofProcess.WaitForExitAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
-        Assert.Equal("spof: The command timed out after 4 s (--time-limit). Nothing was written.", error.Trim().Split('\n')[^1]);
+        Assert.StartsWith(
+            "spof: The command timed out after 4 s (--time-limit). Nothing was written. The time went to ",
+            error.Trim().Split('\n')[^1]
+        );
         AssertNothingIsWritten(folder);
         if (int.TryParse(File.Exists(folder["begun"]) ? File.ReadAllText(folder["begun"]) : "", out var child))
         {

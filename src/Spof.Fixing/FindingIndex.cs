@@ -1,0 +1,34 @@
+using Spof.Analysis.Findings;
+using Spof.Shared;
+
+namespace Spof.Fixing;
+
+/// <summary>What stays the same about a finding when an edit moves its lines. Findings about the code can share a key.</summary>
+internal readonly record struct FindingKey(string RuleId, string NodeId, string Scope)
+{
+    public static FindingKey From(Finding finding) =>
+        new(
+            finding.RuleId,
+            finding.NodeId,
+            finding.TargetId
+                ?? $"{finding.Properties.GetValueOrDefault(FindingKeys.ProjectId)} {finding.NodeName} {finding.Properties.ContainsKey(FindingKeys.IsAdoNet)}"
+        );
+}
+
+/// <summary>Finds the findings of one scan that match those of another.</summary>
+internal sealed class FindingIndex(Assessment assessment)
+{
+    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
+    public ILookup<FindingKey, Finding> ByKey { get; } =
+        assessment
+            .AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client))
+            .ToLookup(FindingKey.From);
+
+    /// <summary>Returns the finding that is the same as one of another scan; null if there is none.</summary>
+    /// <remarks>The fingerprint of a code finding contains its ordinal, which changes when an earlier finding is resolved.</remarks>
+    public Finding? FindSame(Finding finding) =>
+        ByKey[FindingKey.From(finding)]
+            .FirstOrDefault(other =>
+                finding.TargetId is null ? other.Message == finding.Message : other.Fingerprint == finding.Fingerprint
+            );
+}
