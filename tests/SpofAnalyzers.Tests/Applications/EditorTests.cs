@@ -87,8 +87,10 @@ public sealed class EditorTests : IAsyncLifetime
 
         var edited = Type(marker, code);
         var client = edited.FindInFile(path, Cancellation).Find(finding => finding.Rule.Id == "SPOF3001");
+        var inProject = edited.FindInProject(Cancellation).Find(finding => finding.Rule.Id == "SPOF3001");
 
         Assert.Equal(isLinked, edited.IsLinked);
+        Assert.Equal(client?.Location, inProject?.Location);
         Assert.Equal(line, client?.Location.GetLineSpan().StartLinePosition.Line);
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using SpofAnalyzers.Projects;
 
@@ -23,7 +24,11 @@ internal sealed class EditedApplication
 
     /// <summary>Everything that the findings depend on, except the code of the current project.</summary>
     private readonly List<object?> _inputs;
+
+    /// <summary>The results of this linked version, by file; the empty path stands for the project.</summary>
+    private readonly ConcurrentDictionary<string, List<RuleFinding>> _findingsByPath = new();
     private Application? _application;
+    private Comparison? _lastComparison;
 
     /// <summary>Loads the projects. Those that the editor supplies are not read from disk.</summary>
     /// <param name="host">The manifest of the host.</param>
@@ -89,17 +94,29 @@ internal sealed class EditedApplication
     }
 
     /// <summary>Returns the findings that a file of the current project causes in itself.</summary>
-    public List<RuleFinding> FindInFile(string path, CancellationToken cancellationToken)
+    public List<RuleFinding> FindInFile(string path, CancellationToken cancellationToken) =>
+        Find(path, version => version.AnalyzeFile(path, cancellationToken), cancellationToken);
+
+    /// <summary>Returns all findings in the files of the current project.</summary>
+    public List<RuleFinding> FindInProject(CancellationToken cancellationToken) =>
+        Find("", version => version.AnalyzeProject(cancellationToken), cancellationToken);
+
+    /// <summary>Runs an analysis on the last linked version if no edit since can affect its findings, and else on this one.</summary>
+    private List<RuleFinding> Find(
+        string path,
+        Func<EditedApplication, List<RuleFinding>> analyze,
+        CancellationToken cancellationToken
+    )
     {
         if (
             !IsLinked
             && LastLinkedByHost.GetOrCreateValue(_host).Value is { } earlier
-            && CompareWith(earlier, cancellationToken) is not null
+            && GetEditsSince(earlier, cancellationToken) is not null
         )
         {
             // The first analysis of a file reads more code, so the versions are compared again.
-            var findings = earlier.FindInFile(path, cancellationToken);
-            if (CompareWith(earlier, cancellationToken) is { } edits)
+            var findings = earlier._findingsByPath.GetOrAdd(path, _ => analyze(earlier));
+            if (GetEditsSince(earlier, cancellationToken) is { } edits)
             {
                 return findings.ConvertAll(finding =>
                     finding.MapLocations(location =>
@@ -109,6 +126,11 @@ internal sealed class EditedApplication
             }
         }
 
+        return _findingsByPath.GetOrAdd(path, _ => analyze(this));
+    }
+
+    private List<RuleFinding> AnalyzeFile(string path, CancellationToken cancellationToken)
+    {
         var application = GetApplication(cancellationToken);
         var inFile =
             from project in application.Projects
@@ -121,8 +143,7 @@ internal sealed class EditedApplication
         return Collect(inFile, cancellationToken);
     }
 
-    /// <summary>Returns all findings in the files of the current project.</summary>
-    public List<RuleFinding> FindInProject(CancellationToken cancellationToken)
+    private List<RuleFinding> AnalyzeProject(CancellationToken cancellationToken)
     {
         var findings = GetApplication(cancellationToken).AnalyzeAllFiles(cancellationToken);
         return Collect(
@@ -162,6 +183,18 @@ internal sealed class EditedApplication
     }
 
     /// <summary>Returns the files that differ from an earlier version, or null if a difference can affect its findings.</summary>
+    /// <remarks>Some editors ask for every file after each edit, so the answer is kept until that version has read more code.</remarks>
+    private List<FileEdit>? GetEditsSince(EditedApplication earlier, CancellationToken cancellationToken)
+    {
+        var (last, resultCount) = (_lastComparison, earlier._findingsByPath.Count);
+        if (last?.Log != earlier._log || last.ResultCount != resultCount)
+        {
+            _lastComparison = last = new(earlier._log, resultCount, CompareWith(earlier, cancellationToken));
+        }
+
+        return last.Edits;
+    }
+
     private List<FileEdit>? CompareWith(EditedApplication earlier, CancellationToken cancellationToken)
     {
         if (earlier.Failures.Any() || !_inputs.SequenceEqual(earlier._inputs))
@@ -182,6 +215,8 @@ internal sealed class EditedApplication
             return new(new(before, usage, words, cancellationToken), new(after, usage, words, cancellationToken));
         }
     }
+
+    private sealed record Comparison(CodeAccessLog Log, int ResultCount, List<FileEdit>? Edits);
 
     private sealed record FileEdit(FileSummary Before, FileSummary After)
     {
