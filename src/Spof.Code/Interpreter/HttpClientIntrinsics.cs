@@ -206,7 +206,10 @@ internal static class HttpClientIntrinsics
         {
             var registrations =
                 call.Name == "AddTypedClient" ? call.GetChain().Where(link => link.Name == AddHttpClient).ToList() : [call];
-            scope.Graph.Services.Add(new(types[0], call) { Implementation = types.Last(), HttpRegistrations = registrations });
+            scope.Graph.Services.Add(
+                new(types[0], call) { Implementation = types.Last(), HttpRegistrations = registrations },
+                scope
+            );
         }
 
         var builder = scope.Allocate(call, call.ResultType, isExact: false);

@@ -119,7 +119,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
                 }
                 return call.Receiver;
             case "AddDbContext" or "AddDbContextPool" when call.TypeArguments is [var contract, var context]:
-                scope.Graph.Services.Add(new(contract, call) { Implementation = context });
+                scope.Graph.Services.Add(new(contract, call) { Implementation = context }, scope);
                 return null;
             default:
                 return call.ReceiverType?.Name == "ServiceDescriptor"
@@ -167,7 +167,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             if (value is ServiceDescription registration)
             {
                 var conditionalCall = call with { Condition = call.Condition.And(condition) };
-                scope.Graph.Services.Add(registration with { Kind = kind, Call = conditionalCall });
+                scope.Graph.Services.Add(registration with { Kind = kind, Call = conditionalCall }, scope);
             }
         }
 
@@ -268,7 +268,7 @@ internal sealed class ServiceIntrinsics : IIntrinsic
             };
             foreach (var service in exposedServices.Where(type => type.Symbol.TypeKind != TypeKind.Array).ToList())
             {
-                scope.Graph.Services.Add(component with { Service = service });
+                scope.Graph.Services.Add(component with { Service = service }, scope);
             }
 
             return component;

@@ -13,6 +13,10 @@ internal sealed class ServiceResolver(CallGraph graph)
     private const string SingletonReason = "it is used only when a singleton is created";
 
     private readonly Dictionary<string, List<ServiceDescription>> _registrations = new(StringComparer.Ordinal);
+    private readonly Dictionary<
+        (SyntaxNode Call, ClosedType Service, object? Implementation, Value? Key),
+        int
+    > _registrationCounts = [];
     private readonly Dictionary<object, (CallNode Node, Value? Value)> _createdServices = [];
 
     public OptionsResolver Options { get; } = new(graph);
@@ -24,8 +28,31 @@ internal sealed class ServiceResolver(CallGraph graph)
             .FirstOrDefault(a => a.ApplicationSyntaxReference is not null && a.IsOrDerivesFrom("FromKeyedServices"))
             ?.ToCall(graph)[0];
 
-    public void Add(ServiceDescription registration)
+    /// <summary>Adds a registration, or an unresolved call if the same code has made it too often.</summary>
+    /// <remarks>
+    /// Such code fills a container for each tenant or actor. Its new services make new calling contexts, which can repeat the
+    /// registration without end.
+    /// </remarks>
+    public void Add(ServiceDescription registration, CallScope scope)
     {
+        var implementation = (object?)(registration.Source as Function)?.Method
+            ?? (registration.Source as Instance)?.Type
+            ?? registration.Implementation;
+        var site = (registration.Call.Syntax, registration.Service, implementation, registration.Key);
+        var count = _registrationCounts[site] = _registrationCounts.GetValueOrDefault(site) + 1;
+        if (
+            count
+            > (
+                scope.IsStartup
+                    ? InterpreterLimits.MaxRepeatedRegistrations
+                    : InterpreterLimits.MaxRepeatedRegistrationsAfterStartup
+            )
+        )
+        {
+            scope.AddUnresolvedCall("the service is registered more often than the analysis follows");
+            return;
+        }
+
         _registrations.GetOrAddNew(registration.Service.Name).Add(registration);
         _createdServices.Clear();
     }
@@ -341,6 +368,7 @@ internal sealed class ServiceResolver(CallGraph graph)
                 _ => registration.Call.Condition,
             };
             winners = winners.ConvertAll(winner => winner with { Condition = winner.Condition.And(condition.Not()) });
+            winners.RemoveAll(winner => winner.Condition.IsFalse);
             isRegistered =
                 registration.Kind == RegistrationKind.Remove ? isRegistered.And(condition.Not()) : isRegistered.Or(condition);
             if (registration.Kind != RegistrationKind.Remove)

@@ -46,6 +46,12 @@ internal static class InterpreterLimits
     /// <summary>The number of such steps before each call to the method in a new context is an unresolved call.</summary>
     public const int MaxMethodSteps = 4 * MaxExactMethodSteps;
 
+    /// <summary>The number of times that one call in startup code can register the same service. Further calls are unresolved.</summary>
+    public const int MaxRepeatedRegistrations = 32;
+
+    /// <summary>The same number for other code, which can only fill further containers.</summary>
+    public const int MaxRepeatedRegistrationsAfterStartup = 4;
+
     /// <summary>The maximum number of times that one pass evaluates a basic block.</summary>
     public const int MaxBlockVisits = 32;
 

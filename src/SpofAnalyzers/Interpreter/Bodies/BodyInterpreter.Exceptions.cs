@@ -70,7 +70,8 @@ internal sealed partial class BodyInterpreter
         {
             // A handler for bad input or a missing key is an ordinary branch. A handler for outages is a fallback.
             var isFallback = OutageExceptions.CanCatchOutage(CloseType(handler.ExceptionType), _graph);
-            var state = _state.Set(AbortedKey, Value.Unknown);
+            var innerRegions = GetEnclosingRegions(_block).TakeWhile(region => region != handler.EnclosingRegion);
+            var state = innerRegions.Aggregate(_state, LeaveRegion).Set(AbortedKey, Value.Unknown);
             worklist.Enqueue(
                 _block.Ordinal,
                 handler.FirstBlockOrdinal,

@@ -234,7 +234,7 @@ internal sealed partial class BodyInterpreter
                 LeaveHandlerBlock(branch.Source, state, worklist);
                 break;
             case var _ when branch.Destination is { } target:
-                state = LeaveRegions(branch, RunFinallyBlocks(branch, state));
+                state = branch.LeavingRegions.Aggregate(RunFinallyBlocks(branch, state), LeaveRegion);
                 if (target.Kind == BasicBlockKind.Exit)
                 {
                     FollowReturn(value, state, branch.Source);
@@ -249,19 +249,16 @@ internal sealed partial class BodyInterpreter
     }
 
     /// <summary>Drops the variables that go out of scope, so that joins do not merge them.</summary>
-    private static FlowState LeaveRegions(ControlFlowBranch branch, FlowState state)
+    private static FlowState LeaveRegion(FlowState state, ControlFlowRegion region)
     {
-        foreach (var region in branch.LeavingRegions)
+        foreach (var capture in region.CaptureIds)
         {
-            foreach (var capture in region.CaptureIds)
-            {
-                state = state.Set(capture, Value.Unknown);
-            }
+            state = state.Set(capture, Value.Unknown);
+        }
 
-            foreach (var local in region.Locals)
-            {
-                state = state.Set(local, Value.Unknown);
-            }
+        foreach (var local in region.Locals)
+        {
+            state = state.Set(local, Value.Unknown);
         }
 
         return state;

@@ -15,6 +15,8 @@ internal sealed class LibraryModels
     private readonly ServerCalls[] _degradingCalls;
     private readonly ServerCalls[] _errorResultCalls;
     private readonly string[] _contextCalls;
+    private readonly string[] _localPackages;
+    private readonly HashSet<string?> _localServices;
     private readonly Library[] _allLibraries;
     private readonly ILookup<VolatileStoreKind, CodePattern> _storeReplacements;
 
@@ -23,6 +25,13 @@ internal sealed class LibraryModels
         Custom = custom;
         _allLibraries = [.. custom, .. builtIn];
         Libraries = Array.FindAll(_allLibraries, library => !library.HasOnlyVolatileStores);
+        _localPackages = [.. Libraries.SelectMany(library => library.LocalPackages)];
+        _localServices =
+        [
+            .. Libraries
+                .Where(library => library is { Server: null, LocalPackages.Length: > 0 })
+                .SelectMany(library => library.Services),
+        ];
         VolatileStores = [.. _allLibraries.SelectMany(library => library.VolatileStores)];
         _storeReplacements = VolatileStores
             .SelectMany(store => store.ReplacedBy, (store, pattern) => (store.Kind, Pattern: pattern))
@@ -259,13 +268,12 @@ internal sealed class LibraryModels
 
     /// <summary>Returns true if a model specifies that a package makes no remote call on which a request depends.</summary>
     public bool IsLocalPackage(string id) =>
-        Libraries
-            .SelectMany(library => library.LocalPackages)
-            .Any(local => (id + ".").StartsWith(local + ".", StringComparison.OrdinalIgnoreCase));
+        Array.Exists(_localPackages, local =>
+            id.StartsWith(local, StringComparison.OrdinalIgnoreCase) && (id.Length == local.Length || id[local.Length] == '.')
+        );
 
     /// <summary>Returns true if a model of local packages lists a service type of this simple name.</summary>
-    public bool IsLocalService(string? type) =>
-        Libraries.Any(library => library is { Server: null, LocalPackages.Length: > 0 } && library.Services.Contains(type));
+    public bool IsLocalService(string? type) => _localServices.Contains(type);
 
     /// <summary>Returns true if a call on a type with this simple name still succeeds without its server, only slower.</summary>
     public bool IsDegradingCall(string type, string method) => ContainsCall(_degradingCalls, type, method);

@@ -34,6 +34,50 @@ public sealed class ContainerTests
         );
 
     [Fact]
+    public async Task Actors_that_create_actors_with_containers_of_their_own_are_followed_to_their_calls() =>
+        Assert.Equal(
+            "GET /: Ships, tides\nstart-up:",
+            await SampleWebApp.DescribeDependenciesAsync(
+                "",
+                """
+                app.MapGet("/", async (NpgsqlDataSource ships, IConnectionMultiplexer tides) =>
+                {
+                    await Actor.Create(_ => new ShipLog(ships)).RunAsync();
+                    await Actor.Create(_ => new TideLog(tides)).RunAsync();
+                });
+                """,
+                Logs
+                    + """
+                    public class Actor(IServiceProvider container, Func<IServiceProvider, ILog> createLog)
+                    {
+                        public static Actor Create(Func<IServiceProvider, ILog> createLog) =>
+                            new ServiceCollection().AddTransient(createLog).AddTransient(own => new Actor(own, createLog)).BuildServiceProvider().GetRequiredService<Actor>();
+
+                        public async Task RunAsync()
+                        {
+                            await container.GetRequiredService<ILog>().WriteAsync("");
+                            if (DateTime.Now.Second > 30) await Create(createLog).RunAsync();
+                        }
+                    }
+                    """
+            )
+        );
+
+    [Theory]
+    [InlineData(32, false)]
+    [InlineData(33, true)]
+    public async Task A_registration_that_startup_repeats_too_often_is_unresolved(int count, bool isUnresolved)
+    {
+        var project = await SampleWebApp.ReadAsync(
+            $"foreach (var name in new[] {{ {string.Join(", ", Enumerable.Range(0, count).Select(index => $"\"{index}\""))} }}) services.AddSingleton(_ => new List<string> {{ name }});",
+            "",
+            ""
+        );
+
+        Assert.Equal(isUnresolved, project.Entries.Any(entry => !entry.Unknowns.IsEmpty));
+    }
+
+    [Fact]
     public async Task A_top_level_variable_is_not_confused_with_a_parameter_of_the_same_name() =>
         Assert.Equal(
             "GET /kept: Ships\nGET /named:\nstart-up:",
