@@ -24,6 +24,9 @@ internal sealed record FixOptions
     /// <summary>True to also prepare the possible steps of a second instance that a manual step blocks.</summary>
     public bool PreparesBlockedSteps { get; init; }
 
+    /// <summary>True to give up an edit that needs consent without a scan, because its reason is not shown.</summary>
+    public bool SkipsUnsafe { get; init; }
+
     /// <summary>The runs of <c>spof prove</c> that the present code passed with a second instance and a restart.</summary>
     public IReadOnlyList<InstanceRun> PassedRuns { get; init; } = [];
 }
@@ -131,6 +134,15 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         if (prepared.Steps.Any(step => MustBeDeployedFirst(step.RemovedBlocker)))
         {
             return Confirm(prepared, isPreparation: true);
+        }
+
+        // Only a run makes the second instance of a program safe.
+        if (
+            options is { SkipsUnsafe: true, PassedRuns: [] }
+            && component is { Kind: ComponentKind.Workload } or { Projects.IsEmpty: false }
+        )
+        {
+            return null;
         }
 
         prepared = await EnableAffinityAsync(prepared, component);
@@ -319,6 +331,11 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         )
         {
             return Block(refusal, []);
+        }
+
+        if (options.SkipsUnsafe && edit.UnsafeReason is not null)
+        {
+            return null;
         }
 
         var canShare =

@@ -43,7 +43,7 @@ internal sealed class QuickFixActions(WorkspaceResult result, EditedSystem syste
 
     private async Task<CodeAction[]> CreateAsync(LocatedDiagnostic located, CancellationToken cancellationToken)
     {
-        var planner = new FixPlanner(system, new() { AllowsCodeFixes = false }, cancellationToken);
+        var planner = new FixPlanner(system, new() { AllowsCodeFixes = false, SkipsUnsafe = true }, cancellationToken);
         var fixes = await planner.ListIndependentFixesAsync([located.Finding!]);
         return [.. fixes.Select(fix => CreateAction(fix, located.Diagnostic))];
     }

@@ -15,7 +15,7 @@ internal enum ReportFixScope
 /// <summary>Finds the edits that the reports of a scan show next to its findings.</summary>
 internal static class ReportFixes
 {
-    /// <summary>Each edit costs at least one more scan of the manifests, so their number is limited.</summary>
+    /// <summary>An edit that cannot share a scan costs one of its own, so their number is limited.</summary>
     private const int MaxFindings = 20;
 
     private const int MaxComponents = 1000;
@@ -41,7 +41,7 @@ internal static class ReportFixes
             .Selector.ListFindings()
             .Where(finding => assessment.Findings.Contains(finding) && finding.Level >= FindingLevel.Warning)
             .Take(MaxFindings);
-        var options = new FixOptions { AllowsCodeFixes = scope == ReportFixScope.All };
+        var options = new FixOptions { AllowsCodeFixes = scope == ReportFixScope.All, SkipsUnsafe = true };
         var fixes = await new FixPlanner(system, options, cancellationToken).ListIndependentFixesAsync(findings);
         return assessment with { Findings = [.. assessment.Findings.Select(AddEdit)] };
 
