@@ -28,16 +28,22 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
     private ILookup<string, RenderedObject> Results =>
         field ??= later.Manifests.RenderedObjects.Except(earlier.Manifests.RenderedObjects).ToLookup(item => item.Name);
 
-    /// <summary>Returns true if the edits have changed only some nodes and objects, and have done no harm.</summary>
-    /// <param name="findings">The findings that the edits are meant to resolve. Their nodes may change.</param>
-    /// <param name="objectNames">The objects that may change.</param>
-    public bool IsLimitedTo(IReadOnlyList<Finding> findings, IEnumerable<string> objectNames) =>
+    /// <summary>Returns true if several edits have done no harm together.</summary>
+    /// <param name="findings">The findings that the edits are meant to resolve.</param>
+    /// <param name="edits">The edits. One of the code may add an unknown, because its new package is not restored.</param>
+    public bool IsHarmless(IReadOnlyList<Finding> findings, List<ProposedEdit> edits) =>
+        (edits.Exists(edit => edit.ChangesCode) || FindNewUnknown() is null) && FindHarm(findings) is null;
+
+    /// <summary>Returns true if the edits have changed only their own objects, and only the nodes of the findings.</summary>
+    public bool IsLimitedTo(IReadOnlyList<Finding> findings, List<ProposedEdit> edits) =>
         findings
             .Select(finding => finding.NodeId)
             .ToHashSet()
             .IsSupersetOf(Resolved.Select(finding => finding.NodeId).Concat(ScaledOut.Select(component => component.Id)))
-        && objectNames.ToHashSet().IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key))
-        && (FindNewUnknown() ?? FindHarm(findings)) is null;
+        && edits
+            .SelectMany(edit => edit.ObjectNames)
+            .ToHashSet()
+            .IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key));
 
     /// <summary>
     /// Returns why an edit changes more than it should; null if it changes only its own objects in one environment.

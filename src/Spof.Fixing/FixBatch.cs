@@ -46,11 +46,8 @@ internal sealed class FixBatch(EditedSystem start, FixOptions options, Cancellat
     /// <summary>Continues the first member and those that are independent of it. The others keep waiting.</summary>
     private async Task ScanAsync(List<Member> candidates)
     {
-        var (sequence, footprint, members) = (
-            new EditSequence(start),
-            new Footprint(),
-            new List<(Member Member, ImmutableArray<ProposedEdit> Steps)>()
-        );
+        var (sequence, footprint) = (new EditSequence(start), new Footprint());
+        var members = new List<(Member Member, ImmutableArray<ProposedEdit> Steps)>();
         foreach (var member in candidates.Where(member => !footprint.Overlaps(member.Finding, member.Steps)))
         {
             if (new EditSequence(start).TryAdd(member.Steps) is { } steps && sequence.TryAdd(steps) is not null)
@@ -68,10 +65,10 @@ internal sealed class FixBatch(EditedSystem start, FixOptions options, Cancellat
 
         var after = await start.ApplyAsync(sequence.Edits, cancellationToken);
         after.IsShared = true;
-        var names = sequence.Edits.SelectMany(edit => edit.ObjectNames);
+        var (proof, findings) = (after.CompareWith(start), members.ConvertAll(item => item.Member.Finding));
         if (
             !await LargeStackThread.Start(() =>
-                after.CompareWith(start).IsLimitedTo([.. members.Select(item => item.Member.Finding)], names)
+                proof.IsLimitedTo(findings, sequence.Edits) && proof.IsHarmless(findings, sequence.Edits)
             )
         )
         {

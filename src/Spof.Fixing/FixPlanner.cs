@@ -58,7 +58,7 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
             system == original
                 ? results
                 : await FixEachAsync(original, findings.Where(finding => !_resultsOnOriginal.ContainsKey(finding)));
-        alone.ForEach(fix => _resultsOnOriginal[original.FindSame(fix.Finding) ?? fix.Finding] = fix);
+        alone.ForEach(fix => _resultsOnOriginal.TryAdd(original.FindSame(fix.Finding) ?? fix.Finding, fix));
         return results.ConvertAll(fix =>
             IsFixable(fix) && original.FindSame(fix.Finding) is { } same && !IsFixable(_resultsOnOriginal[same])
                 ? _resultsOnOriginal[same]
@@ -106,7 +106,7 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
                 applied.Count == 1
                 || (
                     applied.SelectMany(fix => fix.Resolves).All(proof.IsResolved)
-                    && (proof.FindNewUnknown() ?? proof.FindHarm(applied.ConvertAll(fix => fix.Finding))) is null
+                    && proof.IsHarmless(applied.ConvertAll(fix => fix.Finding), sequence.Edits)
                 )
             )
             {
