@@ -38,10 +38,10 @@ internal sealed class UnsavedFiles
         return extended;
     }
 
-    /// <summary>Returns the full paths of the files directly in a folder that do not exist on disk.</summary>
+    /// <summary>Returns the full paths of the files in or below a folder that do not exist on disk.</summary>
     public static IEnumerable<string> ListNewFiles(string folder) =>
         Current.Value?._contentsByPath.Keys.Where(path =>
-            ScanRoot.PathComparer.Equals(Path.GetDirectoryName(path), folder) && !Path.Exists(path)
+            path.StartsWith(folder + Path.DirectorySeparatorChar, StringComparison.Ordinal) && !Path.Exists(path)
         )
         ?? [];
 

@@ -11,6 +11,15 @@ internal sealed class EditSequence(EditedSystem start)
     /// <summary>The edits so far.</summary>
     public List<ProposedEdit> Edits { get; } = [];
 
+    /// <summary>Adds the steps of the first fix, which were made for the system itself.</summary>
+    public void AddFirst(ImmutableArray<ProposedEdit> steps)
+    {
+        _textsByPath = _textsByPath.SetItems(
+            steps.SelectMany(step => step.Changes).Select(change => KeyValuePair.Create(change.Path, change.After))
+        );
+        Edits.AddRange(steps);
+    }
+
     /// <summary>Adds all steps of a fix, or none if one of them conflicts with an earlier edit.</summary>
     /// <returns>The steps as they apply now; null for a conflict.</returns>
     public ImmutableArray<ProposedEdit>? TryAdd(IEnumerable<ProposedEdit> steps)

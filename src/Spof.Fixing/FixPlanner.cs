@@ -90,8 +90,9 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
     {
         for (var count = fixes.Count; count > 0; count /= 2)
         {
-            var (sequence, applied, postponed) = (new EditSequence(system), new List<FindingFix>(), fixes.ToHashSet());
-            foreach (var fix in fixes.Take(count))
+            var (sequence, applied, postponed) = (new EditSequence(system), fixes[..1], fixes.Skip(1).ToHashSet());
+            sequence.AddFirst(fixes[0].Steps);
+            foreach (var fix in fixes[1..count])
             {
                 if (sequence.TryAdd(fix.Steps) is { } steps)
                 {

@@ -52,27 +52,34 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
         }
 
         var edited = projects
-            .Select(project => project.File)
             .Where(project =>
                 texts.Exists(text =>
                     Path.GetFullPath(text.Path, _root.Folder)
-                        .StartsWith(project.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+                        .StartsWith(project.File.Directory + Path.DirectorySeparatorChar, StringComparison.Ordinal)
                 )
             )
             .ToList();
-        var multiTargeted = edited.Find(project => !project.UnselectedFrameworks.IsEmpty);
+        var multiTargeted = edited.Find(project => !project.File.UnselectedFrameworks.IsEmpty)?.File;
         var frameworkReason = multiTargeted is null
             ? null
             : $"The edit was compiled for only one target framework of {multiTargeted.AssemblyName}.";
+
+        // A later fix in a project that references an edited one can use its new package and helpers.
+        var affected = projects.Where(project => edited.Exists(other => other == project || References(project, other)));
         return new(Phrases.Uncapitalize(edit.Title))
         {
             Changes = [.. changes!],
-            ObjectNames = [.. edited.Select(project => project.Path)],
+            ObjectNames = [.. affected.Select(project => project.File.Path)],
             ChangesCode = true,
             Caution = edit.Caution,
             UnsafeReason = edit.UnsafeReason ?? frameworkReason,
         };
     }
+
+    private static bool References(ProjectAnalysisState project, ProjectAnalysisState library) =>
+        project
+            .Compilation?.References.OfType<CompilationReference>()
+            .Any(reference => reference.Compilation == library.Compilation) == true;
 
     /// <summary>Returns null if the analyzed text differs from the file because it was generated, as it is for a Razor file.</summary>
     private FileChange? ReadChange(FileChange analyzed) =>

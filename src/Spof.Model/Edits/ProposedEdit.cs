@@ -72,7 +72,7 @@ public sealed record ProposedEdit(string Summary)
 {
     public ImmutableArray<FileChange> Changes { get; init; } = [];
 
-    /// <summary>The names of the <see cref="RenderedObject"/> items that the edit may change, or the paths of its projects; empty for any.</summary>
+    /// <summary>The names of the <see cref="RenderedObject"/> items that the edit may change, or the paths of the projects that it affects; empty for any.</summary>
     public ImmutableArray<string> ObjectNames { get; init; } = [];
 
     /// <summary>The number of existing values that the edit may change or remove in one of those objects.</summary>

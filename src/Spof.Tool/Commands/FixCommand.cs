@@ -114,6 +114,7 @@ internal sealed partial class FixCommand
         {
             progress.Clear();
             stderr.WriteLine("spof: The scan is inconclusive, so findings may be missing. Run 'spof doctor' for the reason.");
+            progress.Start();
         }
 
         var names = _scan.Input.GetNames(parsed);

@@ -52,6 +52,34 @@ public sealed class SharedScanTests
         );
     }
 
+    [Fact]
+    public async Task A_program_uses_the_package_and_the_helper_that_the_fix_of_its_library_adds()
+    {
+        const string Properties =
+            "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+        using var folder = new FixFolder(
+            ("Rates/Rates.csproj", $"<Project Sdk='Microsoft.NET.Sdk'>{Properties}</Project>"),
+            ("Rates/Clients/Rates.cs", CreateClient("Rates", "api.exchangerate.host")),
+            (
+                "Web/Web.csproj",
+                $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}<ItemGroup><ProjectReference Include='../Rates/Rates.csproj' /></ItemGroup></Project>"
+            ),
+            ("Web/Taxes/Taxes.cs", CreateClient("Taxes", "api.taxjar.com")),
+            (
+                "Web/Program.cs",
+                "var app = WebApplication.Create(args);\napp.MapGet(\"/rates\", () => Rates.Client.GetAsync());\napp.MapGet(\"/taxes\", () => Taxes.Client.GetAsync());\napp.Run();\n"
+            )
+        );
+
+        await folder.WriteAsync("SPOF3001", "--unsafe");
+
+        Assert.Equal(["Rates/Clients/Rates.cs", "Rates/Rates.csproj", "Web/Taxes/Taxes.cs"], folder.ChangedPaths);
+        Assert.Single(Directory.GetFiles(folder.Root, "HttpRetries*.cs", SearchOption.AllDirectories));
+
+        static string CreateClient(string name, string host) =>
+            $"namespace {name};\npublic static class Client\n{{\n    private static readonly HttpClient Http = new HttpClient();\n    public static Task<string> GetAsync() => Http.GetStringAsync(\"https://{host}/v1\");\n}}\n";
+    }
+
     [Theory]
     [InlineData("FragileShop")]
     [InlineData("FragileShopChart")]
