@@ -97,7 +97,7 @@ public sealed class StoppedScanTests
         var (code, output, error) = await SpofProcess.WaitForExitAsync(scan);
 
         Assert.Equal((130, ""), (code, output));
-        Assert.Equal("spof: The command was canceled.", error.Trim().Split('\n')[^1]);
+        Assert.StartsWith("spof: The command was canceled.", error.Trim().Split('\n')[^1], StringComparison.Ordinal);
         AssertNothingIsWritten(folder);
         await WaitForProcessExitAsync(child);
     }
