@@ -1,8 +1,5 @@
 using System.IO.Enumeration;
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 using Spof.Files;
 using Spof.Proving.Planning;
 
@@ -41,7 +38,7 @@ internal sealed record InstanceRunFile(int Version, PassedRun[] Passed)
         {
             var file = text is null
                 ? new(CurrentVersion, [])
-                : JsonSerializer.Deserialize(text, InstanceRunJson.Default.InstanceRunFile);
+                : JsonSerializer.Deserialize(text, ObservationJson.Default.InstanceRunFile);
             return file?.Version == CurrentVersion && !file.Passed.Contains(null) ? file.Passed : throw new JsonException();
         }
         catch (JsonException error)
@@ -56,17 +53,12 @@ internal sealed record InstanceRunFile(int Version, PassedRun[] Passed)
     public static string Format(IEnumerable<PassedRun> runs) =>
         JsonSerializer.Serialize(
             new(CurrentVersion, [.. runs.OrderBy(item => item.Run.Project, StringComparer.Ordinal)]),
-            InstanceRunJson.Default.InstanceRunFile
+            ObservationJson.Default.InstanceRunFile
         ) + "\n";
 
     /// <summary>Returns the hash of the sources of a project and of its references.</summary>
-    public static string ComputeFingerprint(SystemModel system, string projectId, ScanRoot root)
-    {
-        var texts = ListSources(system, projectId, root).Select(RegularFile.ReadText);
-        return Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', texts).ReplaceLineEndings("\n")))
-        )[..16];
-    }
+    public static string ComputeFingerprint(SystemModel system, string projectId, ScanRoot root) =>
+        SourceFingerprint.Compute(ListSources(system, projectId, root).Select(RegularFile.ReadText));
 
     /// <summary>Returns the full paths of the code, project and settings files of a project and of its references, in a fixed order.</summary>
     public static IEnumerable<string> ListSources(SystemModel system, string projectId, ScanRoot root)
@@ -94,13 +86,3 @@ internal sealed record InstanceRunFile(int Version, PassedRun[] Passed)
     private static bool IsSource(string name) =>
         SourcePatterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name));
 }
-
-[JsonSourceGenerationOptions(
-    JsonSerializerDefaults.Web,
-    WriteIndented = true,
-    NewLine = "\n",
-    RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true
-)]
-[JsonSerializable(typeof(InstanceRunFile))]
-internal sealed partial class InstanceRunJson : JsonSerializerContext;

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Spof.Proving.Planning;
@@ -117,12 +115,8 @@ internal static class ObservationFile
             : null;
     }
 
-    private static string ComputeFingerprint(ProgramEntry entry, Func<string, string?> readFile)
-    {
-        var texts = ChangedRoutes.GetFiles(entry).Distinct().Order(StringComparer.Ordinal).Select(readFile);
-        var bytes = Encoding.UTF8.GetBytes(string.Join('\0', texts).ReplaceLineEndings("\n"));
-        return Convert.ToHexStringLower(SHA256.HashData(bytes))[..16];
-    }
+    private static string ComputeFingerprint(ProgramEntry entry, Func<string, string?> readFile) =>
+        SourceFingerprint.Compute(ChangedRoutes.GetFiles(entry).Distinct().Order(StringComparer.Ordinal).Select(readFile));
 }
 
 [JsonSourceGenerationOptions(
@@ -133,4 +127,5 @@ internal static class ObservationFile
     RespectRequiredConstructorParameters = true
 )]
 [JsonSerializable(typeof(Observation[]))]
+[JsonSerializable(typeof(InstanceRunFile))]
 internal sealed partial class ObservationJson : JsonSerializerContext;

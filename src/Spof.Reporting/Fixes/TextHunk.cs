@@ -46,9 +46,14 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
     /// <param name="text">The other version; null if the file does not exist there.</param>
     public static FileChange? Rebase(FileChange change, string? text)
     {
-        if (change.IsNewFile || text is null || text == change.Before)
+        if (change.IsNewFile ? text is null : text == change.Before)
         {
-            return text == (change.IsNewFile ? null : change.Before) ? change : null;
+            return change;
+        }
+
+        if (change.IsNewFile || text is null)
+        {
+            return null;
         }
 
         var (own, others) = (FromChange(change), FromChange(change with { After = text }));
