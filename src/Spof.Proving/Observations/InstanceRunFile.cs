@@ -68,8 +68,26 @@ internal sealed record InstanceRunFile(int Version, PassedRun[] Passed)
             .Projects.Where(project => project.Id == projectId)
             .SelectMany(graph.GetProjectAndReferences)
             .Select(project => Path.GetDirectoryName(Path.GetFullPath(project.Path, root.Folder))!);
-        var files = folders.Where(Directory.Exists).SelectMany(folder => ListFiles(folder, isRecursive: true));
-        return files.Concat(ListFiles(root.Folder, isRecursive: false)).Distinct().Order(StringComparer.Ordinal);
+        var existing = folders.Where(Directory.Exists).ToList();
+        var files = existing.SelectMany(folder => ListFiles(folder, isRecursive: true));
+        var parents = existing.SelectMany(folder => ListParents(folder, root)).Append(root.Folder).Distinct();
+        return files
+            .Concat(parents.SelectMany(parent => ListFiles(parent, isRecursive: false)))
+            .Distinct()
+            .Order(StringComparer.Ordinal);
+    }
+
+    /// <summary>Returns the folders above a project within the repository, whose build files apply to it.</summary>
+    private static IEnumerable<string> ListParents(string folder, ScanRoot root)
+    {
+        for (
+            var parent = Path.GetDirectoryName(folder);
+            parent is not null && root.Contains(parent);
+            parent = Path.GetDirectoryName(parent)
+        )
+        {
+            yield return parent;
+        }
     }
 
     private static FileSystemEnumerable<string> ListFiles(string folder, bool isRecursive) =>

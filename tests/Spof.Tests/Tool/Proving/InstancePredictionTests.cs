@@ -47,6 +47,29 @@ public sealed class InstancePredictionTests
         """;
 
     [Theory]
+    [InlineData("src/Directory.Build.props", true)]
+    [InlineData("tools/Directory.Build.props", false)]
+    public async Task A_passed_run_expires_with_a_build_file_above_its_project(string path, bool expires)
+    {
+        using var folder = new FixFolder().AddStatelessProgram("src/");
+        var request = new ScanRequest
+        {
+            Folder = folder.Root,
+            Root = folder.Root,
+            Settings = SpofSettings.Default,
+        };
+        var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
+        var before = Hash();
+
+        folder.Add(path, "<Project />");
+
+        Assert.Equal(expires, Hash() != before);
+
+        string Hash() =>
+            Spof.Proving.Observations.InstanceRunFile.ComputeFingerprint(system, system.Projects[0].Id, new(folder.Root));
+    }
+
+    [Theory]
     [InlineData("SPOF4013")]
     [InlineData("SPOF4004")]
     public async Task A_migration_in_a_host_of_its_own_and_keys_in_a_folder_are_predicted(string ruleId)
