@@ -16,7 +16,8 @@ const { metafile } = await build({
   outdir: content,
   bundle: true,
   platform: "node",
-  target: "node20",
+  // The extension runs in the Node.js of the oldest supported editor.
+  target: "node22",
   external: ["vscode"],
   metafile: true,
 });
@@ -29,7 +30,7 @@ for (const file of ["LICENSE", "docs/icon.png", "src/spof-vscode/README.md"]) {
 await createVSIX({ cwd: content, packagePath: join(output, "spof.vsix"), dependencies: false });
 
 function writeManifest() {
-  const { scripts, dependencies, devDependencies, ...manifest } = JSON.parse(readFileSync(join(source, "package.json"), "utf8"));
+  const { scripts, dependencies, devDependencies, devEngines, ...manifest } = JSON.parse(readFileSync(join(source, "package.json"), "utf8"));
   manifest.version = readBuildProperty("Version");
   manifest.repository = { type: "git", url: process.env.RepositoryUrl || readBuildProperty("RepositoryUrl") };
   manifest.files = ["**"];

@@ -1,4 +1,4 @@
-import spawn from "cross-spawn";
+import { spawn } from "cross-spawn";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import * as vscode from "vscode";
@@ -62,7 +62,7 @@ export async function install({ button, command: [program, ...args], folder }: I
     vscode.tasks.executeTask(task).then(undefined, reject);
   });
   if (exitCode !== 0) {
-    throw new Error("The installation of spof failed. It requires the .NET 10 SDK. See the terminal for details.");
+    throw new Error("The installation of spof failed. It requires the .NET 11 SDK. See the terminal for details.");
   }
 }
 
