@@ -30,7 +30,7 @@ runs:
   steps:
     - uses: actions/setup-dotnet@v5
       if: inputs.scan == 'true' && inputs.command == ''
-      with: { dotnet-version: 10.x }
+      with: { dotnet-version: 11.x }
     # The runner empties its temporary folder for each job, so a self-hosted runner keeps nothing from a pull request.
     - id: cache
       uses: actions/cache/restore@v5

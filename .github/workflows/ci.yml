@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v5
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       # .ci/run uses micromamba to install Helm, Kustomize, OpenTofu and the linters.
       - uses: mamba-org/setup-micromamba@v2
       # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.
@@ -31,7 +31,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - run: eng/long-tests
   unit-tests:
     strategy:
@@ -43,5 +43,5 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - run: dotnet test --filter-not-trait Category=EndToEnd

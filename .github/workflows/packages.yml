@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - run: dotnet pack -o artifacts/packages
       # The package for musl stays, because the Native AOT builds for Linux require glibc.
       - run: rm artifacts/packages/SpofAnalyzers.Tool.{linux-x64,linux-arm64,osx,win}*
@@ -27,7 +27,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm run package --prefix src/spof-vscode
       - uses: actions/upload-artifact@v6
         with: { name: vscode, path: artifacts/vscode/*.vsix }
@@ -40,7 +40,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - run: dotnet pack src/Spof.Tool -o artifacts/packages -p:Native=true
       - uses: actions/upload-artifact@v6
         with: { name: "${{ matrix.runner }}", path: artifacts/packages }

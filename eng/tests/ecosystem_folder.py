@@ -113,7 +113,7 @@ class EcosystemFolder:
         project = self.write(f"clones/acme/{name}/App.csproj", f"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <RestoreSources>{feed}</RestoreSources>
               </PropertyGroup>
               <ItemGroup><PackageReference Include="Acme.Client" Version="1.0.0" /></ItemGroup>

@@ -65,7 +65,8 @@ var stubLines = PackageStubs.PackageIdsByStubAssembly.SelectMany(
 var dependencyOnlyLines = PackageStubs
     .ImpliedDependencies.Where(p => !PackageStubs.PackageIdsByStubAssembly.ContainsKey(p.Key))
     .Select(p => FormatIndexLine(p.Key, version: "", assemblies: [], p.Value));
-var lines = packageLines.Concat(stubLines).Concat(dependencyOnlyLines);
+var mergedLines = PackageStubs.MergedPackages.Select(p => FormatIndexLine(p.Key, version: "0", assemblies: [], [p.Value]));
+var lines = packageLines.Concat(stubLines).Concat(mergedLines).Concat(dependencyOnlyLines);
 File.WriteAllLines(Path.Combine(output, "index.txt"), lines.Order(StringComparer.Ordinal));
 
 static string FormatIndexLine(string id, string version, IEnumerable<string> assemblies, IEnumerable<string> dependencyIds) =>

@@ -11,9 +11,10 @@ namespace Spof.ReferenceAssemblies;
 /// <param name="IsLibrary">Whether it is a library to bundle, as opposed to a transitive dependency.</param>
 internal sealed record RestoredLibraryPackage(string Id, string Version, string Folder, string[] Assemblies, bool IsLibrary)
 {
-    /// <summary>The target frameworks that a .NET 10 project can reference, in order of preference.</summary>
+    /// <summary>The target frameworks that a .NET 11 project can reference, in order of preference.</summary>
     private static readonly string[] CompatibleFrameworks =
     [
+        "net11.0",
         "net10.0",
         "net9.0",
         "net8.0",

@@ -9,9 +9,9 @@ internal static class ThirdPartyNotices
 
         It runs with Microsoft.Build.Framework, Microsoft.Build.Locator, Microsoft.Build.Utilities.Core, Microsoft.CodeAnalysis,
         Microsoft.CodeAnalysis.CSharp, Microsoft.NET.StringTools, Microsoft.VisualStudio.SolutionPersistence, System.CommandLine,
-        System.IO.Pipelines, System.Text.Encodings.Web, System.Text.Json and, where it needs no installed one, the .NET runtime: MIT. © Microsoft
+        Microsoft.Bcl.Cryptography and, where it needs no installed one, the .NET runtime: MIT. © Microsoft
         Corporation. All rights reserved; NuGet.Frameworks, NuGet.Versioning: Apache-2.0. © Microsoft Corporation. All rights reserved;
-        Microsoft.Extensions.AI.Abstractions, Microsoft.Extensions.DependencyInjection.Abstractions, Microsoft.Extensions.Logging.Abstractions: MIT.
+        Microsoft.Extensions.AI.Abstractions: MIT.
         © Microsoft Corporation. All rights reserved; ModelContextProtocol.Core: Apache-2.0. © Model Context Protocol a Series of LF Projects, LLC;
         StructuredLogger: MIT. Kirill Osenkov, Microsoft; YamlDotNet: MIT. Copyright (c) Antoine Aubry and contributors;
         StreamJsonRpc, Microsoft.VisualStudio.Threading, Microsoft.VisualStudio.Validation: MIT. © Microsoft Corporation. All rights reserved;
@@ -21,9 +21,9 @@ internal static class ThirdPartyNotices
         Newtonsoft.Json: MIT. Copyright © James Newton-King 2008;
         Microsoft.CodeAnalysis.Workspaces, Microsoft.CodeAnalysis.CSharp.Workspaces, System.Composition.AttributedModel,
         System.Composition.Convention, System.Composition.Hosting, System.Composition.Runtime, System.Composition.TypedParts,
-        Microsoft.Extensions.Configuration, Microsoft.Extensions.Configuration.Abstractions, Microsoft.Extensions.Configuration.FileExtensions,
-        Microsoft.Extensions.Configuration.Json, Microsoft.Extensions.Configuration.UserSecrets, Microsoft.Extensions.FileProviders.Abstractions,
-        Microsoft.Extensions.FileProviders.Physical, Microsoft.Extensions.FileSystemGlobbing, Microsoft.Extensions.Primitives,
+        Microsoft.Extensions.Configuration, Microsoft.Extensions.Configuration.FileExtensions,
+        Microsoft.Extensions.Configuration.Json, Microsoft.Extensions.Configuration.UserSecrets,
+        Microsoft.Extensions.FileProviders.Physical, Microsoft.Extensions.FileSystemGlobbing,
         Microsoft.IdentityModel.Abstractions, Microsoft.IdentityModel.JsonWebTokens, Microsoft.IdentityModel.Logging, Microsoft.IdentityModel.Tokens,
         Microsoft.OpenApi: MIT. © Microsoft Corporation. All rights reserved; Humanizer: MIT. Copyright © .NET Foundation and Contributors;
         DiffPlex: Apache-2.0. Matthew Manela; JsonPath.Net, Json.More: MIT. Greg Dennis;

@@ -14,7 +14,7 @@ jobs:
     strategy: { parallel: "4" }
     steps:
       - task: UseDotNet@2
-        inputs: { version: 10.x }
+        inputs: { version: 11.x }
       - bash: |
           set -eu
           dotnet tool restore
@@ -27,7 +27,7 @@ jobs:
     condition: succeededOrFailed()
     steps:
       - task: UseDotNet@2
-        inputs: { version: 10.x }
+        inputs: { version: 11.x }
       - download: current
       - bash: |
           set -eu

@@ -20,7 +20,7 @@ jobs:
       - checkout: self
         fetchDepth: 2
       - task: UseDotNet@2
-        inputs: { version: 10.x }
+        inputs: { version: 11.x }
       # A pull request can read the cache of its target branch, but Azure Pipelines lets it write only its own. The agent empties its
       # temporary folder for each job, so a self-hosted agent keeps nothing from a pull request.
       - task: Cache@2

@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           GH_TOKEN: ${{ secrets.FLEET_TOKEN || github.token }}
@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
-        with: { dotnet-version: 10.x }
+        with: { dotnet-version: 11.x }
       - uses: actions/download-artifact@v7
         with: { pattern: shard-*, path: work, merge-multiple: true }
       - run: |

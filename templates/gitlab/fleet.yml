@@ -1,5 +1,5 @@
 # Scans many repositories on GitLab CI. Run it in a repository with repos.txt, an optional org.yml and the tool manifest from 'spof init'.
-# Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK. Configure a Git credential helper that can clone the listed repositories.
+# Set DOTNET_SDK_IMAGE to an image with the .NET 11 SDK. Configure a Git credential helper that can clone the listed repositories.
 .spof-fleet:
   image: $DOTNET_SDK_IMAGE
   before_script:

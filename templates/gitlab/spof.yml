@@ -1,4 +1,4 @@
-# A job for GitLab CI. Set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK and Bash.
+# A job for GitLab CI. Set DOTNET_SDK_IMAGE to an image with the .NET 11 SDK and Bash.
 spof:
   image: $DOTNET_SDK_IMAGE
   # This stage always exists, and GitLab starts no pipeline for it alone. So the job only joins the pipelines that you have.

@@ -1,6 +1,6 @@
 # Scans many repositories on Kubernetes 1.29 or later. An indexed job scans them, and a second job writes org.json and org.html.
 # The claim spof-fleet (ReadWriteMany) must contain repos.txt, an optional org.yml and the tool manifest from 'spof init'. Git must be able to clone the listed repositories.
-# Set DOTNET_SDK_IMAGE to the official .NET 10 SDK image. A job cannot wait for another job, so the merge job starts suspended:
+# Set DOTNET_SDK_IMAGE to the official .NET 11 SDK image. A job cannot wait for another job, so the merge job starts suspended:
 #
 #   envsubst '$DOTNET_SDK_IMAGE' < indexed-job.yml | kubectl replace --force --filename -
 #   kubectl wait --for=condition=complete --timeout=6h job/spof-scan && kubectl patch job/spof-merge --patch '{"spec":{"suspend":false}}'

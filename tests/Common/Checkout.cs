@@ -5,7 +5,7 @@ internal static class Checkout
 {
     public static string Root { get; } = FindRoot();
 
-    /// <summary>Gets the configuration of the build, from a path such as <c>bin/Debug/net10.0</c>.</summary>
+    /// <summary>Gets the configuration of the build, from a path such as <c>bin/Debug/net11.0</c>.</summary>
     public static string Configuration { get; } = new DirectoryInfo(AppContext.BaseDirectory).Parent!.Name;
 
     /// <summary>Returns the full path of a file or folder, given its path from the root.</summary>

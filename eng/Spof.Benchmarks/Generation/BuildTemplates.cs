@@ -6,7 +6,7 @@ internal static class BuildTemplates
     public const string Properties = """
         <Project>
           <PropertyGroup>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>net11.0</TargetFramework>
             <Nullable>enable</Nullable>
             <ImplicitUsings>enable</ImplicitUsings>
             <NoWarn>$(NoWarn);NU1603;NU1608</NoWarn>

@@ -8,7 +8,7 @@ internal static class RouteCallGenerator
 {
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
-          <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+          <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
           <ItemGroup><PackageReference Include="StackExchange.Redis" Version="2.9.0" /></ItemGroup>
         </Project>
         """;

@@ -189,7 +189,7 @@ internal static class ServiceTemplates
 
     public static string CreateDockerfile(string api) =>
         $"""
-            FROM mcr.microsoft.com/dotnet/aspnet:10.0
+            FROM mcr.microsoft.com/dotnet/aspnet:11.0
             WORKDIR /app
             COPY publish/{api} .
             ENTRYPOINT ["dotnet", "{api}.dll"]

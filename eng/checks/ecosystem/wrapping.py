@@ -19,7 +19,7 @@ TITLE = "Wrapping"
 MAX_DEPTH = 3
 
 PROJECT = """<Project Sdk="Microsoft.NET.Sdk.Web">
-  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
   <ItemGroup><PackageReference Include="Scrutor" Version="3.3.0" /></ItemGroup>
 </Project>
 """

@@ -3,7 +3,7 @@ from checks.ecosystem.errors import CheckError
 from checks.ecosystem.processes import run_process
 
 PROJECT = """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup>
-  <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable>
+  <TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable>
 </PropertyGroup></Project>
 """
 PROGRAM = """var builder = WebApplication.CreateBuilder(args);

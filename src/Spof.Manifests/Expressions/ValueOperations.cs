@@ -38,7 +38,7 @@ internal static class ValueOperations
         }
 
         /// <summary>The value as a decimal, which matches Terraform's precision: 100 × 0.07 is exactly 7.</summary>
-        public decimal AsDecimal => value.Data as long? ?? (decimal)value.AsNumber;
+        public decimal AsDecimal => value.Data as long? ?? value.AsNumber.ToShortestDecimal();
 
         public int AsInt32 => checked((int)value.AsNumber);
 

@@ -180,7 +180,7 @@ internal sealed class TemplateFunctions(EvaluationBudget budget)
                 .Select(GoValueExtensions.AsInteger)
                 .Aggregate((a, b) => ApplyArithmetic(name, a, b)),
             ("addf" or "subf" or "mulf" or "divf" or "maxf" or "minf", [_, ..]) => (double)
-                arguments.Select(a => (decimal)a.AsFloat()).Aggregate((a, b) => ApplyArithmetic(name[..^1], a, b)),
+                arguments.Select(a => a.AsFloat().ToShortestDecimal()).Aggregate((a, b) => ApplyArithmetic(name[..^1], a, b)),
             ("floor", [var value]) => Math.Floor(value.AsFloat()),
             ("ceil", [var value]) => Math.Ceiling(value.AsFloat()),
             ("round", [var value, var digits, ..]) => Math.Round(

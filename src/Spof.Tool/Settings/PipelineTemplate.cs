@@ -15,7 +15,7 @@ internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, strin
             "gitlab",
             [".gitlab-ci.yml"],
             ".gitlab/spof.yml",
-            "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml, and set DOTNET_SDK_IMAGE to an image with the .NET 10 SDK."
+            "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml, and set DOTNET_SDK_IMAGE to an image with the .NET 11 SDK."
         ),
         new(
             "azure",

@@ -38,8 +38,8 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
 {
     private const string PackageId = "spofanalyzers.tool";
 
-    /// <summary>Older SDKs fail to restore a manifest that lists a tool with packages for several platforms.</summary>
-    private const int MinSdkVersion = 10;
+    /// <summary>Older SDKs fail to restore a manifest that lists the tool.</summary>
+    private const int MinSdkVersion = 11;
 
     public const string AlreadyExistsMessage = "It already exists. Use --force to overwrite it.";
 

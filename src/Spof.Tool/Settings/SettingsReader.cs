@@ -197,9 +197,9 @@ internal static class SettingsReader
             throw CreateInvalidValueError(node["max"]!, "max", "a number above 0");
         }
 
-        var max = (decimal?)GetNumber(node, "max", 0, MaxValue)
+        var max = GetNumber(node, "max", 0, MaxValue)?.ToShortestDecimal()
             ?? throw new SettingsException(node.At, "'max' is missing; set it to the capacity of one instance");
-        var load = (decimal?)GetNumber(node, "load", 0, MaxValue)
+        var load = GetNumber(node, "load", 0, MaxValue)?.ToShortestDecimal()
             ?? throw new SettingsException(node.At, "'load' is missing; set it to the total peak load of all instances");
         return new Capacity
         {
@@ -208,7 +208,7 @@ internal static class SettingsReader
             Load = load,
             Assured = max,
             Most = max,
-            MaxUtilisation = (decimal)(GetNumber(node, "maxUtilisation", 1, 100) ?? 100) / 100,
+            MaxUtilisation = (GetNumber(node, "maxUtilisation", 1, 100) ?? 100).ToShortestDecimal() / 100,
             Evidence =
             [
                 new Evidence(

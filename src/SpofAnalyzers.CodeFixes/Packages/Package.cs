@@ -52,6 +52,7 @@ internal sealed record Package(string Id, string TypeName, params PackageRelease
         new(
             Extensions + "Http.Resilience",
             Extensions + "Http.Resilience.HttpRetryStrategyOptions",
+            new("11.0.0", 11, [.. HttpLibraries.Select(library => (library.Id, "11.0.0")), (Polly.Id, "8.4.2")]),
             new("10.0.0", 10, [.. HttpLibraries.Select(library => (library.Id, "10.0.0")), (Polly.Id, "8.4.2")]),
             new("9.2.0", 9, [.. HttpLibraries.Select(library => (library.Id, "9.0.2")), (Polly.Id, "8.4.2")]),
             new("9.2.0", 8, [.. HttpLibraries, (Polly.Id, "8.4.2")])
@@ -132,7 +133,7 @@ internal sealed record Package(string Id, string TypeName, params PackageRelease
     /// <summary>A package that is released with .NET does not support an earlier one. A patch requires the same patch of others.</summary>
     private static PackageRelease[] CreateReleasesOfDotNet(Func<string, int, (string, string)[]> getRequirements) =>
         [
-            .. new[] { "10.0.14", "10.0.0", "9.0.0", "8.0.0" }.Select(version =>
+            .. new[] { "11.0.0", "10.0.14", "10.0.0", "9.0.0", "8.0.0" }.Select(version =>
             {
                 var major = Version.Parse(version).Major;
                 return new PackageRelease(version, major, getRequirements(version, major));

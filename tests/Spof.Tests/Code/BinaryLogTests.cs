@@ -21,7 +21,7 @@ public sealed class BinaryLogTests
             project,
             "csc.exe /out:obj/Debug/net8.0/App.dll",
             @"csc.exe /out:obj\Debug\net8.0-windows\App.dll",
-            "csc.exe /out:obj/Debug/net10.0/App.dll /reference:lib/net8.0/Polly.dll"
+            "csc.exe /out:obj/Debug/net11.0/App.dll /reference:lib/net8.0/Polly.dll"
         );
         var frameworks = new Dictionary<string, string> { [project] = framework };
 

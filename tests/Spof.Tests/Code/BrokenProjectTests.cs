@@ -29,7 +29,7 @@ public sealed class BrokenProjectTests
     private static string CreateProject(
         string body = "",
         string sdk = "Microsoft.NET.Sdk",
-        string frameworks = "<TargetFramework>net10.0</TargetFramework>"
+        string frameworks = "<TargetFramework>net11.0</TargetFramework>"
     ) => $"<Project Sdk=\"{sdk}\">\n<PropertyGroup>{frameworks}<OutputType>Exe</OutputType></PropertyGroup>\n{body}\n</Project>";
 
     /// <summary>Creates a healthy project and a second project for the test to break.</summary>
@@ -234,7 +234,7 @@ public sealed class BrokenProjectTests
                 "Other/Other.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                   <ItemGroup><ProjectReference Include="../Unhealthy/Unhealthy.csproj" /></ItemGroup>
                 </Project>
                 """
@@ -395,7 +395,7 @@ public sealed class BrokenProjectTests
         using var repository = CreateWithHealthyProject(
                 CreateProject(
                     """<ItemGroup Condition="'$(TargetFramework)' == 'netstandard2.0'"><Compile Include="../Extra/*.cs" /></ItemGroup>""",
-                    frameworks: "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
+                    frameworks: "<TargetFrameworks>netstandard2.0;net11.0</TargetFrameworks>"
                 )
             )
             .AddFile("Extra/Extra.cs", "class Extra;")
@@ -404,7 +404,7 @@ public sealed class BrokenProjectTests
                 """
                 public class Old
                 {
-                #if NET10_0
+                #if NET11_0
                     public int A;
                 #endif
                 #if NETSTANDARD
@@ -422,8 +422,8 @@ public sealed class BrokenProjectTests
         AssertHasFacts(model, Unhealthy);
         Assert.Equal(
             [
-                "Unhealthy/Unhealthy.csproj:1 Analyzed for net10.0; code only for netstandard2.0 is not read: Unhealthy/Old.cs:7.",
-                "Unhealthy/Unhealthy.csproj:1 Analyzed for net10.0; files only for netstandard2.0 are not read: Extra/Extra.cs.",
+                "Unhealthy/Unhealthy.csproj:1 Analyzed for net11.0; code only for netstandard2.0 is not read: Unhealthy/Old.cs:7.",
+                "Unhealthy/Unhealthy.csproj:1 Analyzed for net11.0; files only for netstandard2.0 are not read: Extra/Extra.cs.",
             ],
             model.Gaps.Select(g => $"{g.At} {g.Reason}")
         );
@@ -443,7 +443,7 @@ public sealed class BrokenProjectTests
                 "Other/Other.csproj",
                 CreateProject(
                     """<ItemGroup><ProjectReference Include="../Unhealthy/Unhealthy.csproj" /></ItemGroup>""",
-                    frameworks: "<TargetFrameworks>net48;net10.0</TargetFrameworks>"
+                    frameworks: "<TargetFrameworks>net48;net11.0</TargetFrameworks>"
                 )
             )
             .AddFile("Broken/Broken.csproj", "<Project><PropertyGroup>")

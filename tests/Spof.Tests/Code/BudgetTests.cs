@@ -11,7 +11,7 @@ public sealed class BudgetTests
     private const double Megabyte = 1024 * 1024;
 
     private const string Web =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private const string Start = """
         var app = WebApplication.Create();

@@ -126,6 +126,6 @@ public sealed class BuiltInModelPackageTests(ITestOutputHelper output)
         AssetsPath is null
             ? []
             : ProjectAssets
-                .Read(AssetsPath, NuGetFramework.Parse("net10.0"))!
+                .Read(AssetsPath, NuGetFramework.Parse("net11.0"))!
                 .Packages.Values.SelectMany(package => package.Assemblies);
 }

@@ -11,7 +11,7 @@ public sealed class CacheTests
 {
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
-          <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+          <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
         </Project>
         """;
 
@@ -76,8 +76,8 @@ public sealed class CacheTests
     {
         using var repository = CreateShop()
             .AddFile("Shop/Program.cs", "await new System.Net.Http.HttpClient().GetAsync(Api.Url);")
-            .AddFile("Shop/obj/Debug/net10.0/Api.cs", """class Api { public const string Url = "https://api.stripe.com"; }""");
-        Directory.CreateDirectory(repository["Shop/obj/Release/net10.0"]);
+            .AddFile("Shop/obj/Debug/net11.0/Api.cs", """class Api { public const string Url = "https://api.stripe.com"; }""");
+        Directory.CreateDirectory(repository["Shop/obj/Release/net11.0"]);
 
         Assert.Equal("api.stripe.com", GetHost(await ReadAsync(repository)));
     }
@@ -113,7 +113,7 @@ public sealed class CacheTests
     {
         const string Library = """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup>
                 <FrameworkReference Include="Microsoft.AspNetCore.App" />
                 <PackageReference Include="Npgsql" Version="9.0.0" />

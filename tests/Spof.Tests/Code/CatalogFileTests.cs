@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class CatalogFileTests
 {
     private const string Web =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private static Repository CreateShop() =>
         new Repository()

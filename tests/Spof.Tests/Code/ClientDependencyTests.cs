@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class ClientDependencyTests
 {
     private const string Web =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private static async Task<CodeDependency[]> Read(string program, string more = "", string project = Web)
     {
@@ -282,7 +282,7 @@ public sealed class ClientDependencyTests
     public async Task Use_in_another_project_of_the_same_process_counts()
     {
         const string Library =
-            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><FrameworkReference Include="Microsoft.AspNetCore.App" /></ItemGroup></Project>""";
         using var repository = new Repository()
             .AddFile("Clients/Clients.csproj", Library)
             .AddFile(

@@ -9,7 +9,7 @@ namespace Spof.Code.Tests;
 public sealed class ClientProtectionTests
 {
     private static string CreateProject(string sdk, string items) =>
-        $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>""";
+        $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>""";
 
     private static async Task<CodeModel> Read(string package, string version, string program)
     {

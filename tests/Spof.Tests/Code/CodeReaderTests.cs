@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class CodeReaderTests
 {
     private const string Web =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private const string Cart = """
         using System.Collections.Concurrent;
@@ -431,7 +431,7 @@ public sealed class CodeReaderTests
         using var repository = new Repository()
             .AddFile(
                 "src/Shared/Shared.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
             )
             .AddFile(
                 "src/Shared/Defaults.cs",
@@ -448,7 +448,7 @@ public sealed class CodeReaderTests
             .AddFile(
                 "src/Shop/Shop.csproj",
                 """
-                <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                 <ItemGroup><ProjectReference Include="../Shared/Shared.csproj" /></ItemGroup></Project>
                 """
             )

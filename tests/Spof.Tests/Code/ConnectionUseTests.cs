@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class ConnectionUseTests
 {
     private const string Properties =
-        "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+        "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
 
     private const string Packages = """
         <ItemGroup><PackageReference Include="MongoDB.Driver" Version="3.5.0" /><PackageReference Include="Confluent.Kafka" Version="2.12.0" />

@@ -6,7 +6,7 @@ namespace Spof.Code.Tests;
 public sealed class DiscoveryTests
 {
     private const string Library =
-        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>""";
 
     private const string Solution = """
         Microsoft Visual Studio Solution File, Format Version 12.00
@@ -204,8 +204,8 @@ public sealed class DiscoveryTests
     {
         using var repository = new Repository()
             .AddFile("A/A.csproj", Library)
-            .AddFile("A/bin/Debug/net10.0/A.dll", "")
-            .AddFile("A/bin/Debug/net10.0/templates/Y.csproj", Library)
+            .AddFile("A/bin/Debug/net11.0/A.dll", "")
+            .AddFile("A/bin/Debug/net11.0/templates/Y.csproj", Library)
             .AddFile("packages/Some.Library.1.2.3/tools/P.csproj", Library)
             .AddFile(".hidden/H.csproj", Library)
             .AddFile("web/node_modules/N.csproj", Library)

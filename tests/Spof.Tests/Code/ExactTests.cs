@@ -25,7 +25,7 @@ public sealed class ExactTests
 
     private const string Program = "System.Console.WriteLine(new Payments().GetAsync());";
 
-    private static string CreateProject(string body, string frameworks = "<TargetFramework>net10.0</TargetFramework>") =>
+    private static string CreateProject(string body, string frameworks = "<TargetFramework>net11.0</TargetFramework>") =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup><OutputType>Exe</OutputType>{frameworks}<EnableDefaultCompileItems>false</EnableDefaultCompileItems></PropertyGroup>
@@ -70,8 +70,8 @@ public sealed class ExactTests
     {
         using var repository = CreateRepository(
             CreateProject(
-                """<ItemGroup Condition="$([MSBuild]::GetTargetFrameworkVersion('$(TargetFramework)')) == '10.0'"><Compile Include="extra/*.cs" /></ItemGroup>""",
-                "<TargetFrameworks>netstandard2.0;net10.0</TargetFrameworks>"
+                """<ItemGroup Condition="$([MSBuild]::GetTargetFrameworkVersion('$(TargetFramework)')) == '11.0'"><Compile Include="extra/*.cs" /></ItemGroup>""",
+                "<TargetFrameworks>netstandard2.0;net11.0</TargetFrameworks>"
             )
         );
 
@@ -89,7 +89,7 @@ public sealed class ExactTests
                 "Broken/Broken.csproj",
                 """
                 <Project Sdk="No.Such.Sdk/1.0">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                 </Project>
                 """
             )
@@ -119,7 +119,7 @@ public sealed class ExactTests
                 "Library/Library.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                 </Project>
                 """
             )

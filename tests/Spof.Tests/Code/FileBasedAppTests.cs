@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class FileBasedAppTests
 {
     private const string Library = """
-        <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>
+        <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>
         """;
 
     [Fact]

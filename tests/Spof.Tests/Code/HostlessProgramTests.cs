@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class HostlessProgramTests
 {
     private const string Properties =
-        "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+        "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
 
     [Theory]
     [InlineData("Console.WriteLine(File.ReadAllText(args[0]));", ProjectKind.Console)]

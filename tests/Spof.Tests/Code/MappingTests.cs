@@ -247,7 +247,7 @@ public sealed class MappingTests
         using var repository = new Repository()
             .AddFile(
                 "Shop.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="Npgsql" Version="10.0.0" /></ItemGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup><PackageReference Include="Npgsql" Version="10.0.0" /></ItemGroup></Project>"""
             )
             .AddFile("appsettings.json", "{ \"ConnectionStrings\": {\n \"Orders\": \"Host=10.4.5.6;Password=s3cret\" } }")
             .AddFile(

@@ -87,7 +87,7 @@ public sealed class ModelCheckTests
     {
         var project = $"""
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup><PackageReference Include="{references}" Version="1.0.0" /></ItemGroup>
             </Project>
             """;

@@ -17,7 +17,7 @@ public sealed class NameMatchTests
                 "Shop.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup>{string.Concat(
                     packages.Select(p => $"<PackageReference Include=\"{p}\" Version=\"1.0.0\" />")
                 )}</ItemGroup>

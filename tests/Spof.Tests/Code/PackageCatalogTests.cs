@@ -12,7 +12,7 @@ public sealed class PackageCatalogTests
 
     private static string CreateProject(string items) =>
         $"""
-            <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>
+            <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup><ItemGroup>{items}</ItemGroup></Project>
             """;
 
     private static Repository CreateShop(
@@ -184,7 +184,7 @@ public sealed class PackageCatalogTests
     private static string CreateAssetsFile(Repository shop, string path) =>
         $$"""
             {
-              "targets": { "net10.0": { "Contoso.Spof/1.5.0": { "type": "package" } } },
+              "targets": { "net11.0": { "Contoso.Spof/1.5.0": { "type": "package" } } },
               "libraries": { "Contoso.Spof/1.5.0": { "type": "package", "path": "{{path}}" } },
               "packageFolders": { {{System.Text.Json.JsonSerializer.Serialize(shop.Packages)}}: {} }
             }

@@ -6,7 +6,7 @@ public sealed class PackageFrameworkReferenceTests
 {
     [Theory]
     [InlineData("net6.0", true)]
-    [InlineData("net11.0", false)]
+    [InlineData("net12.0", false)]
     public void A_library_gets_the_framework_reference_of_its_package(string group, bool compiles)
     {
         using var repository = new Repository()
@@ -14,7 +14,7 @@ public sealed class PackageFrameworkReferenceTests
                 "A.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                   <ItemGroup><PackageReference Include="Acme.Web" Version="1.0.0" /></ItemGroup>
                 </Project>
                 """

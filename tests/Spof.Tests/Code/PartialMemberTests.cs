@@ -8,7 +8,7 @@ public sealed class PartialMemberTests
     private const string Client = """builder.Services.AddHttpClient<Pay>(c => c.BaseAddress = new("https://api.stripe.com"))""";
 
     private const string ProjectContent = """
-        <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+        <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
         <ItemGroup>
           <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.0.0" />
           <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.0" />

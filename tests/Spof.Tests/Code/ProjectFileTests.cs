@@ -156,7 +156,7 @@ public sealed class ProjectFileTests
 
     [Theory]
     [InlineData("net48;netstandard2.0;net8.0", "net8.0")]
-    [InlineData("net8.0;net10.0-windows;net10.0", "net10.0")]
+    [InlineData("net8.0;net11.0-windows;net11.0", "net11.0")]
     [InlineData("net472;netstandard2.0", "netstandard2.0")]
     [InlineData("netcoreapp3.1;netstandard2.1", "netcoreapp3.1")]
     public void A_multi_target_project_is_read_for_its_most_capable_framework(string frameworks, string chosen) =>
@@ -174,7 +174,7 @@ public sealed class ProjectFileTests
         var file = Read(
             """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFrameworks>net48;net10.0</TargetFrameworks></PropertyGroup>
+              <PropertyGroup><TargetFrameworks>net48;net11.0</TargetFrameworks></PropertyGroup>
               <ItemGroup Condition="'$(TargetFramework)' == 'net48'"><PackageReference Include="Old" Version="1.0.0" /></ItemGroup>
               <ItemGroup Condition=" '$(TargetFramework)' != 'net48' and $([MSBuild]::IsTargetFrameworkCompatible('$(TargetFramework)', 'net8.0')) "><PackageReference Include="New" Version="1.0.0" /></ItemGroup>
             </Project>
@@ -408,7 +408,7 @@ public sealed class ProjectFileTests
     )]
     [InlineData("""<Project Sdk="Microsoft.NET.Sdk.BlazorWebAssembly" />""", ProjectKind.Client)]
     [InlineData(
-        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0-android</TargetFramework><OutputType>Exe</OutputType></PropertyGroup></Project>""",
+        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0-android</TargetFramework><OutputType>Exe</OutputType></PropertyGroup></Project>""",
         ProjectKind.Client
     )]
     public void The_project_kind_follows_from_SDK_output_type_and_references(string project, ProjectKind kind) =>

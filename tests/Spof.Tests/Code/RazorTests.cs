@@ -8,7 +8,7 @@ public sealed class RazorTests
 {
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
-          <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+          <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
         </Project>
         """;
 
@@ -134,7 +134,7 @@ public sealed class RazorTests
         using var repository = CreateShop()
             .AddFile("Pages/Prices.razor", "@code { void Load() { } void Go() => Load(); }")
             .AddFile(
-                "obj/Release/net10.0/generated/Razor/Pages_Prices_razor.g.cs",
+                "obj/Release/net11.0/generated/Razor/Pages_Prices_razor.g.cs",
                 "namespace Shop.Pages { public partial class Prices { void Load() { } void Go() => Load(); } }"
             );
         Assert.Empty(repository.Compile("Shop.csproj").GetErrors());

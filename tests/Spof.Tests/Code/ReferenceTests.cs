@@ -56,7 +56,7 @@ public sealed class ReferenceTests
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><Nullable>enable</Nullable></PropertyGroup>
                   <ItemGroup>
                     <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.0.0" />
                     <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.0" />
@@ -98,7 +98,7 @@ public sealed class ReferenceTests
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup>
                     <PackageReference Include="Microsoft.EntityFrameworkCore" Version="10.0.0" />
                     <PackageReference Include="Microsoft.EntityFrameworkCore.SqlServer" Version="10.0.0" />
@@ -131,7 +131,7 @@ public sealed class ReferenceTests
                 "Worker.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Worker">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup><PackageReference Include="Microsoft.Extensions.Hosting" Version="10.0.0" /><PackageReference Include="RabbitMQ.Client" Version="7.0.0" /></ItemGroup>
                 </Project>
                 """
@@ -274,7 +274,7 @@ public sealed class ReferenceTests
             .AddPackage("Acme", "1.0.0", "public class TooNew;", "lib/net99.0")
             .AddFile(
                 "App.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
             .AddFile("A.cs", "class A : Fits;");
         Assert.Empty(repository.Compile("App.csproj").GetErrors());
@@ -288,7 +288,7 @@ public sealed class ReferenceTests
             .AddPackage("Acme", "1.5.0", "public class OneAndAHalf;", "lib/net8.0")
             .AddFile(
                 "App.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
             .AddFile("A.cs", "class A : OneAndAHalf;");
         repository.AddFile(
@@ -296,7 +296,7 @@ public sealed class ReferenceTests
             $$"""
             {
               "version": 3,
-              "targets": { "net10.0": { "Acme/1.5.0": { "type": "package", "compile": { "lib/net8.0/Acme.dll": {} } } } },
+              "targets": { "net11.0": { "Acme/1.5.0": { "type": "package", "compile": { "lib/net8.0/Acme.dll": {} } } } },
               "libraries": { "Acme/1.5.0": { "type": "package", "path": "acme/1.5.0" } },
               "packageFolders": { {{System.Text.Json.JsonSerializer.Serialize(repository.Packages)}}: {} }
             }
@@ -311,7 +311,7 @@ public sealed class ReferenceTests
     [InlineData("{ not json")]
     [InlineData("""{ "targets": 3, "libraries": [] }""")]
     [InlineData(
-        """{ "targets": { "net10.0": { "Acme/1.0.0": { "type": "package", "compile": { "../../../x.dll": {} } } } }, "libraries": { "Acme/1.0.0": { "path": ".." } } }"""
+        """{ "targets": { "net11.0": { "Acme/1.0.0": { "type": "package", "compile": { "../../../x.dll": {} } } } }, "libraries": { "Acme/1.0.0": { "path": ".." } } }"""
     )]
     public async Task An_unusable_assets_file_leaves_its_packages_missing(string assets)
     {
@@ -319,7 +319,7 @@ public sealed class ReferenceTests
             .AddPackage("Acme", "1.0.0", "public class One;")
             .AddFile(
                 "App.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup><ItemGroup><PackageReference Include="Acme" Version="1.0.0" /></ItemGroup></Project>"""
             )
             .AddFile("A.cs", "class A : One;")
             .AddFile("obj/project.assets.json", assets);
@@ -353,7 +353,7 @@ public sealed class ReferenceTests
             .AddFile(
                 "App.csproj",
                 """
-                <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                 <ItemGroup><PackageReference Include="StackExchange.Redis" Version="2.8.0" /><PackageReference Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="8.0.0" /></ItemGroup></Project>
                 """
             )
@@ -418,7 +418,7 @@ public sealed class ReferenceTests
                 "Shop.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup><PackageReference Include="Refit.HttpClientFactory" /></ItemGroup>
                 </Project>
                 """

@@ -12,7 +12,7 @@ public sealed class RestoreTests
     private static string CreateProject(string version) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><RestorePackagesPath>$(MSBuildThisFileDirectory)../../packages</RestorePackagesPath></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><RestorePackagesPath>$(MSBuildThisFileDirectory)../../packages</RestorePackagesPath></PropertyGroup>
               <ItemGroup><PackageReference Include="Acme.Client" Version="{version}" /></ItemGroup>
             </Project>
             """;

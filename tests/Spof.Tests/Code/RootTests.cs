@@ -6,7 +6,7 @@ namespace Spof.Code.Tests;
 public sealed class RootTests
 {
     private const string Plain =
-        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>""";
 
     private const string Props = """
         <Project>

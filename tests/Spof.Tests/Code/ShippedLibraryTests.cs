@@ -65,9 +65,9 @@ public sealed class ShippedLibraryTests
     {
         Assert.Equal("6.8.1", Version("5.2.0"));
         Assert.Equal("6.8.1", Version("6.4.0"));
-        Assert.Equal("7.2.2", Version("7.0.0"));
-        Assert.Equal("7.2.2", Version("8.0.0"));
-        Assert.Equal("7.2.2", Version(""));
+        Assert.Equal("7.3.1", Version("7.0.0"));
+        Assert.Equal("7.3.1", Version("8.0.0"));
+        Assert.Equal("7.3.1", Version(""));
 
         static string Version(string wanted)
         {

@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class SuppressionTests
 {
     private const string Web =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
 
     private const string Program = """
         var app = WebApplication.Create(args);
@@ -102,7 +102,7 @@ public sealed class SuppressionTests
     )]
     [InlineData(
         "src/Shop/Shop.csproj",
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><NoWarn>SPOF3001</NoWarn></PropertyGroup></Project>"""
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings><NoWarn>SPOF3001</NoWarn></PropertyGroup></Project>"""
     )]
     public Task A_NoWarn_of_the_project_switches_the_rule_off(string path, string text) =>
         AssertSuppressedAsync(CreateShop().AddFile(path, text));

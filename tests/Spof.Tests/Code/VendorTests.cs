@@ -11,7 +11,7 @@ public sealed class VendorTests
         using var repository = new Repository()
             .AddFile(
                 "Shop.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
             .AddFile("Program.cs", program);
         return await repository.ReadAsync();

@@ -7,7 +7,7 @@ namespace Spof.Code.Tests;
 public sealed class WholeSolutionTests
 {
     private const string Properties =
-        "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+        "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
 
     private static string FormatReferences(string[] to) =>
         $"<ItemGroup>{string.Concat(to.Select(t => $"<ProjectReference Include=\"../{t}/{t}.csproj\" />"))}</ItemGroup>";

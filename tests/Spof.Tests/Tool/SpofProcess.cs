@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using System.Text.RegularExpressions;
 
 namespace Spof.Tool.Tests;
 
@@ -52,6 +53,7 @@ internal static class SpofProcess
     }
 
     /// <summary>Waits for the process to exit. A process that does not exit is killed when the test ends.</summary>
+    /// <remarks>The error output lacks progress lines, because they depend on the speed of the machine.</remarks>
     public static async Task<(int Code, string Out, string Error)> WaitForExitAsync(Process process)
     {
         try
@@ -59,7 +61,7 @@ internal static class SpofProcess
             var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
             var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-            return (process.ExitCode, output, await error);
+            return (process.ExitCode, output, Regex.Replace(await error, @"(?m)^\d+ s  .*\n", ""));
         }
         finally
         {

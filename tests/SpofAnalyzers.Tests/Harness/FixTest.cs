@@ -22,7 +22,7 @@ internal sealed class FixTest<TAnalyzer, TFix>(string rule) : CSharpCodeFixTest<
         TestBehaviors |= TestBehaviors.SkipSuppressionCheck;
         TestCode = AddRuleIdToMarkup(before);
         FixedCode = AddRuleIdToMarkup(after);
-        ReferenceAssemblies = new ReferenceAssemblies("net10.0");
+        ReferenceAssemblies = new ReferenceAssemblies("net11.0");
         foreach (var state in new SolutionState[] { TestState, FixedState })
         {
             state.AdditionalReferences.AddRange(ReferenceBag.All);

@@ -15,12 +15,13 @@ public sealed partial class FactContextsTests
         string[] options,
         OutputKind kind = OutputKind.ConsoleApplication,
         string assembly = "Contoso.Shop",
-        MetadataReference[]? references = null
+        MetadataReference[]? references = null,
+        string source = "class A;"
     )
     {
         var compilation = CSharpCompilation.Create(
             assembly,
-            [CSharpSyntaxTree.ParseText("class A;")],
+            [CSharpSyntaxTree.ParseText(source)],
             references ?? [.. ReferenceBag.All],
             new CSharpCompilationOptions(kind)
         );
@@ -61,6 +62,24 @@ public sealed partial class FactContextsTests
 
         static ApplicationKind KindOf(string[] options, MetadataReference[] references) =>
             CreateContext(options, OutputKind.DynamicallyLinkedLibrary, references: references)!.Options.ApplicationKind;
+    }
+
+    [Theory]
+    [InlineData("using Microsoft.Extensions.DependencyInjection;", true)]
+    [InlineData("global using global::Microsoft.Extensions.Logging;", true)]
+    [InlineData("namespace Shop { using Microsoft.Extensions.Options; }", true)]
+    [InlineData("namespace Microsoft.Extensions.DependencyInjection; static class ShopServices;", true)]
+    [InlineData("using Microsoft.Win32; // Microsoft.Extensions", false)]
+    public void A_library_without_packages_is_a_server_layer_only_if_it_imports_the_abstractions(string source, bool isLayer)
+    {
+        var context = CreateContext(
+            [],
+            OutputKind.DynamicallyLinkedLibrary,
+            references: [.. ReferenceBag.FrameworkOnly],
+            source: source
+        );
+
+        Assert.Equal(isLayer ? ApplicationKind.Server : ApplicationKind.Library, context!.Options.ApplicationKind);
     }
 
     [Theory]

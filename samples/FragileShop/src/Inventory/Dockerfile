@@ -1,4 +1,4 @@
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /shop
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY src/Inventory/Inventory.csproj src/Inventory/
@@ -8,7 +8,7 @@ COPY src/Inventory/ src/Inventory/
 COPY src/Inventory.Infrastructure/ src/Inventory.Infrastructure/
 RUN dotnet publish src/Inventory/Inventory.csproj --no-restore -c Release -o /app
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 WORKDIR /app
 COPY --from=build /app .
 USER $APP_UID

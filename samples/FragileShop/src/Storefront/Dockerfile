@@ -1,4 +1,4 @@
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /shop
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY src/Storefront/Storefront.csproj src/Storefront/
@@ -6,7 +6,7 @@ RUN dotnet restore src/Storefront/Storefront.csproj
 COPY src/Storefront/ src/Storefront/
 RUN dotnet publish src/Storefront/Storefront.csproj --no-restore -c Release -o /app
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 WORKDIR /app
 COPY --from=build /app .
 USER $APP_UID

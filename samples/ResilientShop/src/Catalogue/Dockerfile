@@ -1,4 +1,4 @@
-FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
+FROM mcr.microsoft.com/dotnet/sdk:11.0 AS build
 WORKDIR /shop
 COPY Directory.Build.props Directory.Build.targets Directory.Packages.props ./
 COPY src/Catalogue/Catalogue.csproj src/Catalogue/
@@ -6,7 +6,7 @@ RUN dotnet restore src/Catalogue/Catalogue.csproj
 COPY src/Catalogue/ src/Catalogue/
 RUN dotnet publish src/Catalogue/Catalogue.csproj --no-restore -c Release -o /app
 
-FROM mcr.microsoft.com/dotnet/aspnet:10.0
+FROM mcr.microsoft.com/dotnet/aspnet:11.0
 WORKDIR /app
 COPY --from=build /app .
 USER $APP_UID

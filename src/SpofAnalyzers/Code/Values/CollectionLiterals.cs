@@ -21,9 +21,9 @@ internal static class CollectionLiterals
             ],
 
             // The referenced Roslyn version has no operation type for "[a, .. b]", but the compiler that runs the analyzer may.
-            _ when value.Syntax.IsKind(SyntaxKind.CollectionExpression) => value.ChildOperations.Select(e =>
-                e.Syntax.IsKind(SyntaxKind.SpreadElement) ? e.ChildOperations.First() : e
-            ),
+            _ when value.Syntax.IsKind(SyntaxKind.CollectionExpression) => value
+                .ChildOperations.Where(e => e is not IArgumentOperation)
+                .Select(e => e.Syntax.IsKind(SyntaxKind.SpreadElement) ? e.ChildOperations.First() : e),
 
             // Since C# 13, the compiler collects the arguments of a params parameter in a span.
             { IsImplicit: true, Type.Name: "ReadOnlySpan" } => value.ChildOperations,

@@ -416,9 +416,17 @@ internal sealed partial class BodyInterpreter
     private Instance CreateCollection(IOperation operation, IEnumerable<IOperation> items)
     {
         var elements = new List<Element>();
-        foreach (var item in items.Where(item => item is not IArgumentOperation))
+        foreach (var item in items)
         {
-            if (item.Syntax is SpreadElementSyntax && item.ChildOperations.FirstOrDefault() is { } source)
+            if (item is IArgumentOperation argument)
+            {
+                // The arguments of "[with(...)]" are no elements. Implicit ones are defaults, or stand for the elements.
+                if (!argument.IsImplicit || argument.Value.Syntax.Parent is ArgumentSyntax)
+                {
+                    Evaluate(argument.Value);
+                }
+            }
+            else if (item.Syntax is SpreadElementSyntax && item.ChildOperations.FirstOrDefault() is { } source)
             {
                 AddPossibleCalls(item, GetStaticType(source), method =>
                     method.Name.EndsWith("GetEnumerator", StringComparison.Ordinal)

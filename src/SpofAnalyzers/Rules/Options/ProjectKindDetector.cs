@@ -104,9 +104,8 @@ internal static class ProjectKindDetector
             return false;
         }
 
-        return compilation.ReferencedAssemblyNames.Any(r =>
-            r.Name == "Microsoft.Extensions.DependencyInjection.Abstractions" || IsClientLibrary(r.Name, models)
-        );
+        return compilation.ReferencedAssemblyNames.Any(r => IsClientLibrary(r.Name, models))
+            || ExtensionsUsage.UsesContainer(compilation);
     }
 
     private static bool IsClientLibrary(string assemblyName, LibraryModels models) =>

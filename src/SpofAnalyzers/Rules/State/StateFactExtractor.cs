@@ -44,20 +44,13 @@ internal static class StateFactExtractor
 
         if (kind == ApplicationKind.Tool)
         {
-            return HasType("Microsoft.Extensions.Hosting.IHost");
-        }
-
-        if (HasType("Microsoft.Extensions.DependencyInjection.IServiceCollection"))
-        {
-            return true;
+            return ExtensionsUsage.UsesHost(context.Compilation);
         }
 
         var isUsedByServer = kind == ApplicationKind.Server && context.Sources.ReferencingCompilations.Count > 0;
         return isUsedByServer
-            || HasType("Microsoft.Extensions.Hosting.IHost")
-            || HasType("Microsoft.AspNetCore.Http.HttpContext");
-
-        bool HasType(string metadataName) => context.GetTypeByMetadataName(metadataName) is not null;
+            || context.GetTypeByMetadataName("Microsoft.AspNetCore.Http.HttpContext") is not null
+            || ExtensionsUsage.UsesContainer(context.Compilation);
     }
 
     /// <summary>Returns the state that one type declares or registers.</summary>

@@ -18,7 +18,7 @@ public sealed class CalledRouteTests
         using var repository = new Repository()
             .AddFile(
                 "Pier.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
             .AddFile(
                 "Program.cs",

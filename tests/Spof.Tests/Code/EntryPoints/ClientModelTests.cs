@@ -119,7 +119,7 @@ public sealed class ClientModelTests
                 "Files.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup><PackageReference Include="AWSSDK.S3" Version="4.0.0" /><Using Include="Amazon.S3" /></ItemGroup>
                 </Project>
                 """

@@ -18,7 +18,7 @@ public sealed class IndirectClientTests
                 "Harbor.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup>{references}</ItemGroup>
                 </Project>
                 """
@@ -194,7 +194,7 @@ public sealed class IndirectClientTests
     public async Task A_referenced_program_uses_the_key_storage_of_its_host(string storage, bool isReported)
     {
         const string Start =
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>""";
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>""";
         using var repository = new Repository()
             .AddFile("Pages/Pages.csproj", Start + "</Project>")
             .AddFile("Pages/Program.cs", "WebApplication.Create().Run();")

@@ -31,7 +31,7 @@ public sealed class LanguageCoverageTests
         InterpolatedStringAppendFormatted InterpolatedStringAppendInvalid
         """;
 
-    /// <summary>The kinds that occur in no method body of C# 14. The interpreter would report them as unknown.</summary>
+    /// <summary>The kinds that the interpreter does not reach in C# 15. It would report them as unknown.</summary>
     private const string Unknown =
         "Attribute End Stop RaiseEvent ReDim ReDimClause StaticLocalInitializationSemaphore CollectionExpressionElementsPlaceholder";
 
@@ -83,6 +83,14 @@ public sealed class LanguageCoverageTests
     [InlineData("new T().ToString();", "record T { public int P => CALL; }")]
     [InlineData("new T();", "class T { int _unread = CALL; }")]
     [InlineData("new T();", "class T { static T() => CALL; }")]
+    [InlineData("List<int> all = [with(capacity: T.M()), 1];", "class T { public static int M() => CALL; }")]
+    [InlineData(
+        "HashSet<T> all = [with(T.M())];",
+        "class T { public static IEqualityComparer<T> M() { _ = CALL; return null; } }"
+    )]
+    [InlineData("U u = new T(); if (u is T t) t.M();", "union U(T, string); class T { public int M() => CALL; }")]
+    [InlineData("_ = 1[0];", "static class T { extension(int n) { public int this[int i] => CALL; } }")]
+    [InlineData("a: for (;;) { for (;;) { break a; } } T.M();", "class T { public static int M() => CALL; }")]
     [InlineData("_ = new Lazy<T>().Value;", "class T { public T() => CALL; }")]
     [InlineData("new List<T>().Sort();", "class T : IComparable<T> { public int CompareTo(T o) => CALL; }")]
     [InlineData("new HashSet<T>().Add(new T());", "class T { public override int GetHashCode() => CALL; }")]
@@ -178,7 +186,7 @@ public sealed class LanguageCoverageTests
     public async Task A_partial_member_of_a_library_with_other_references_is_followed(string use, string members, bool isRemote)
     {
         const string Properties =
-            "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+            "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
         using var repository = new Repository()
             .AddFile("Lib/Lib.csproj", $"""<Project Sdk="Microsoft.NET.Sdk">{Properties}</Project>""")
             .AddFile("Lib/Job.cs", $"public partial class Job {{ {members} }} {Remote}")

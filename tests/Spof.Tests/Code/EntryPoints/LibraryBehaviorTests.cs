@@ -25,7 +25,7 @@ public sealed class LibraryBehaviorTests
                 "Harbor.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup>{references}</ItemGroup>
                 </Project>
                 """

@@ -10,7 +10,7 @@ internal static class SampleWebApp
 {
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
-          <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+          <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
           <ItemGroup>
             <PackageReference Include="Npgsql.DependencyInjection" Version="10.0.0" /><PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.0" />
             <PackageReference Include="StackExchange.Redis" Version="2.9.0" />

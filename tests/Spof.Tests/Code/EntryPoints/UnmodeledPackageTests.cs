@@ -24,7 +24,7 @@ public sealed class UnmodeledPackageTests
             """;
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Acme.Ledger" Version="1.0.0" /></ItemGroup>
             </Project>
             """;

@@ -38,7 +38,7 @@ internal sealed class PackagedProgram : IDisposable
     public OptimizationLevel Optimization { get; init; } = OptimizationLevel.Release;
 
     public string GetAssemblyPath(string id, string version = "1.0.0") =>
-        Path.Join(Repository.Packages, id.ToLowerInvariant(), version, "lib", "net10.0", id + ".dll");
+        Path.Join(Repository.Packages, id.ToLowerInvariant(), version, "lib", "net11.0", id + ".dll");
 
     /// <summary>Adds a package, which can use the earlier ones.</summary>
     public PackagedProgram AddPackage(string id, string source, string version = "1.0.0")
@@ -63,7 +63,7 @@ internal sealed class PackagedProgram : IDisposable
         var references = _packages.Keys.Select(id => $"<PackageReference Include='{id}' Version='{version}' />");
         var project = $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup>
                 <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.11.0" />
                 <PackageReference Include="Microsoft.Extensions.Caching.StackExchangeRedis" Version="10.0.14" />

@@ -82,7 +82,7 @@ public sealed class LayoutLawTests
                 project.ProjectPath,
                 $"""
                 <Project Sdk="{sdk}">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                   <ItemGroup>{string.Concat(references)}</ItemGroup>
                   {packages}
                 </Project>

@@ -27,7 +27,7 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
         GetDiagnostics(project).Where(r => r.Id == rule && !r.IsSuppressed).Select(r => r.Level).Distinct().SingleOrDefault();
 
     internal bool IsBuilt(string project) =>
-        File.Exists(Path.Combine(_root, project, "bin", "Debug", "net10.0", project + ".dll"));
+        File.Exists(Path.Combine(_root, project, "bin", "Debug", "net11.0", project + ".dll"));
 
     public async ValueTask InitializeAsync()
     {
@@ -50,7 +50,7 @@ public sealed class ConsumerBuild(PackedPackage package) : IAsyncLifetime
             $"""
             <Project>
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <UseAppHost>false</UseAppHost>
                 <EnableNETAnalyzers>false</EnableNETAnalyzers>
                 <ErrorLog>$(MSBuildProjectDirectory)/log.sarif,version=2.1</ErrorLog>

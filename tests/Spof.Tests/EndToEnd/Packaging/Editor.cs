@@ -27,7 +27,7 @@ internal sealed class Editor : IAsyncDisposable
             "SpofAnalyzers.LanguageServer",
             "bin",
             Checkout.Configuration,
-            "net10.0",
+            "net11.0",
             "SpofAnalyzers.LanguageServer.dll"
         );
         var editor = new Editor(Process.Start(DotNet.CreateStartInfo(folder, packages, server))!);

@@ -13,10 +13,10 @@ public sealed class LayeredBuildTests(PackedPackage package) : PackageTestBase(p
         using var solution = new LayeredSolution(Package);
         Assert.Equal([StateWarning, ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
 
-        var compiled = File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net10.0/Web.dll"]);
+        var compiled = File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net11.0/Web.dll"]);
         solution.Replace("Infrastructure/Code.cs", "AddSingleton", "AddScoped");
         Assert.Equal([ClientWarning, AddressWarning], await solution.GetWarningsAsync("Web"));
-        Assert.Equal(compiled, File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net10.0/Web.dll"]));
+        Assert.Equal(compiled, File.GetLastWriteTimeUtc(solution["Web/obj/Debug/net11.0/Web.dll"]));
 
         solution.ProtectClients("Web");
         Assert.Equal([AddressWarning], await solution.GetWarningsAsync("Web"));
@@ -102,8 +102,8 @@ public sealed class LayeredBuildTests(PackedPackage package) : PackageTestBase(p
         using var solution = new LayeredSolution(Package);
         solution.Replace(
             "Web/Web.csproj",
-            "<TargetFramework>net10.0</TargetFramework>",
-            "<TargetFrameworks>net10.0;net10.0-windows</TargetFrameworks>"
+            "<TargetFramework>net11.0</TargetFramework>",
+            "<TargetFrameworks>net11.0;net11.0-windows</TargetFrameworks>"
         );
         solution.ProtectClients("Web");
         solution.AddHost("Checks");

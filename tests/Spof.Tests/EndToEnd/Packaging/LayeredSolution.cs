@@ -123,7 +123,7 @@ internal sealed partial class LayeredSolution : IDisposable
             $"{name}/{name}.csproj",
             $"""
             <Project Sdk="{sdk}">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup>{items}</ItemGroup>
             </Project>
             """

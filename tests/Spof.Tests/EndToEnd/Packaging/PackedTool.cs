@@ -31,7 +31,7 @@ public sealed class PackedTool(PackedPackage analyzers) : IAsyncLifetime
 
     /// <summary>Returns the folder of the tool inside a package.</summary>
     public static string GetToolFolder(string runtime) =>
-        $"tools/{(IsNative && runtime == Runtime ? "any" : "net10.0")}/{runtime}/";
+        $"tools/{(IsNative && runtime == Runtime ? "any" : "net11.0")}/{runtime}/";
 
     /// <summary>
     /// Returns the package file for a runtime, or the top-level package that users install if the runtime is empty.

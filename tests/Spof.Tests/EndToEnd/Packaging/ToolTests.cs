@@ -17,6 +17,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         Markdig.dll
         MessagePack.Annotations.dll
         MessagePack.dll
+        Microsoft.Bcl.Cryptography.dll
         Microsoft.Build.Framework.dll
         Microsoft.Build.Locator.dll
         Microsoft.Build.Utilities.Core.dll
@@ -25,17 +26,12 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         Microsoft.CodeAnalysis.Workspaces.dll
         Microsoft.CodeAnalysis.dll
         Microsoft.Extensions.AI.Abstractions.dll
-        Microsoft.Extensions.Configuration.Abstractions.dll
         Microsoft.Extensions.Configuration.FileExtensions.dll
         Microsoft.Extensions.Configuration.Json.dll
         Microsoft.Extensions.Configuration.UserSecrets.dll
         Microsoft.Extensions.Configuration.dll
-        Microsoft.Extensions.DependencyInjection.Abstractions.dll
-        Microsoft.Extensions.FileProviders.Abstractions.dll
         Microsoft.Extensions.FileProviders.Physical.dll
         Microsoft.Extensions.FileSystemGlobbing.dll
-        Microsoft.Extensions.Logging.Abstractions.dll
-        Microsoft.Extensions.Primitives.dll
         Microsoft.IdentityModel.Abstractions.dll
         Microsoft.IdentityModel.JsonWebTokens.dll
         Microsoft.IdentityModel.Logging.dll
@@ -77,9 +73,6 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         System.Composition.Hosting.dll
         System.Composition.Runtime.dll
         System.Composition.TypedParts.dll
-        System.IO.Pipelines.dll
-        System.Text.Encodings.Web.dll
-        System.Text.Json.dll
         Tomlyn.dll
         YamlDotNet.dll
         spof.deps.json
@@ -144,7 +137,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
     public void Bundled_third_party_components_are_listed_with_their_licenses()
     {
         using var package = ZipFile.OpenRead(tool.GetPackagePath("any"));
-        using var reader = new StreamReader(package.GetEntry("tools/net10.0/any/libraries/THIRD-PARTY-NOTICES.txt")!.Open());
+        using var reader = new StreamReader(package.GetEntry("tools/net11.0/any/libraries/THIRD-PARTY-NOTICES.txt")!.Open());
         var notices = reader.ReadToEnd().ReplaceLineEndings(" ");
         Assert.All(
             Assemblies
@@ -248,7 +241,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         await File.WriteAllTextAsync(
             Path.Combine(project, "Shop.csproj"),
             """
-            <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup></Project>
+            <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup></Project>
             """,
             TestContext.Current.CancellationToken
         );
@@ -263,7 +256,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         var built = await tool.RunAsync("logged", "build", "-bl:build.binlog");
         Assert.True(built.ExitCode == 0, built.Output);
 
-        var portable = await ScanAsync(Path.Combine(tool.Folder, "any", "tools", "net10.0", "any", "spof.dll"));
+        var portable = await ScanAsync(Path.Combine(tool.Folder, "any", "tools", "net11.0", "any", "spof.dll"));
         Assert.Contains("\"loader\": \"binlog\"", portable.Json, StringComparison.Ordinal);
         Assert.Contains("api.stripe.com", portable.Explained, StringComparison.Ordinal);
         Assert.Equal(portable, await ScanAsync("dnx", "--yes", $"{PackedTool.Id}@{tool.Version}"));

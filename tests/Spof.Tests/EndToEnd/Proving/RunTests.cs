@@ -93,7 +93,10 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         ];
         Assert.Equal(expected, GetOutcomes(result)[..expected.Length]);
         Assert.DoesNotContain("not-a-real-token", result.ToJsonString(), StringComparison.Ordinal);
-        Assert.Equal(["prove.yml", "requests.http"], Directory.GetFiles(shop[".spof"]).Select(Path.GetFileName).Order());
+        Assert.Equal(
+            ["instances.json", "prove.yml", "requests.http"],
+            Directory.GetFiles(shop[".spof"]).Select(Path.GetFileName).Order()
+        );
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed class ResourceTests
     [InlineData("  metrics: [{ type: Resource, resource: { name: cpu, targetAverageUtilization: 70 } }]", 0.7)]
     [InlineData("  maxReplicas: 5", 0.8)]
     public void The_target_utilization_of_an_autoscaler_is_read(string spec, double expected) =>
-        Assert.Equal((decimal)expected, ReadScaling(spec)!.TargetUtilization);
+        Assert.Equal(expected, (double?)ReadScaling(spec)!.TargetUtilization);
 
     [Fact]
     public void The_CPU_metric_is_selected_among_several_metrics()

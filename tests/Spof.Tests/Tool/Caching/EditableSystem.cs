@@ -9,7 +9,7 @@ internal sealed partial class EditableSystem
 {
     private const string Properties = """
         <PropertyGroup>
-          <TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
+          <TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings>
           «¦<DefineConstants>AUDIT</DefineConstants>¦<NoWarn>SPOF3001;SPOF5001</NoWarn>»
         </PropertyGroup>
         """;

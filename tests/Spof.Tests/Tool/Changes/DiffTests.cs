@@ -79,7 +79,7 @@ public sealed class DiffTests : IDisposable
             $"var {name} = new HttpClient(); var app = WebApplication.Create(); app.MapGet(\"/\", () => {name}.GetStringAsync(\"https://api.stripe.com/v1\")); app.Run();";
         _shop.Write(
             "web/web.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
         );
         _shop.Write("web/Program.cs", Program("http"));
         await ExternalPrograms.CommitAsync(_shop.Folder);

@@ -7,7 +7,7 @@ namespace Spof.Tool.Tests.Changes;
 public sealed class KnownGapTests : IDisposable
 {
     private const string Project =
-        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>""";
+        """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>""";
     private const string Module =
         "module \"db\" {\n  source = \"git::https://example.com/db\"\n  nodes = 3\n}\noutput \"team\" {\n  value = \"red\"\n}\n";
 

@@ -174,7 +174,7 @@ public sealed class RestoredSideTests : IDisposable
             AssetsFile,
             $$"""
             {
-              "targets": { "net10.0": { {{string.Join(',', libraries)}} } },
+              "targets": { "net11.0": { {{string.Join(',', libraries)}} } },
               "libraries": { {{string.Join(',', libraries)}} },
               "packageFolders": { {{JsonSerializer.Serialize(_packages.Root)}}: {} }
             }

@@ -306,7 +306,7 @@ public sealed class CloudSystemTests
                 "desk/desk.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup>
                   <ItemGroup><PackageReference Include="Npgsql" Version="10.0.3" /></ItemGroup>
                 </Project>
                 """

@@ -30,7 +30,7 @@ public sealed class DoctorTests : IDisposable
     {
         _shop.Write(
             "src/Billing.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
         );
         _shop.Write(
             "spof.catalog.json",
@@ -48,7 +48,7 @@ public sealed class DoctorTests : IDisposable
     {
         _shop.Write(
             "src/Billing.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
         );
         _shop.Write("src/Program.cs", "WebApplication.CreateBuilder(args).Build().Run();");
         var (code, text, _) = await RunDoctorAsync();
@@ -77,7 +77,7 @@ public sealed class DoctorTests : IDisposable
             "src/Web.csproj",
             """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup>
                 <PackageReference Include="Acme.Gone" Version="1.0.0" />
                 <Compile Remove="@(Others->'%(Identity)')" />

@@ -59,7 +59,7 @@ public sealed class GatewayScanTests : IDisposable
                 "Gw/Gw.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup><PackageReference Include="Yarp.ReverseProxy" Version="2.3.0" /><PackageReference Include="Npgsql.DependencyInjection" Version="9.0.0" /></ItemGroup>
                 </Project>
                 """

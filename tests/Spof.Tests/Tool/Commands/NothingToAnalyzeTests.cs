@@ -50,7 +50,7 @@ public sealed class NothingToAnalyzeTests : IDisposable
     {
         _folder.WithFile(
             "Web.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+            """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
         );
         Assert.Equal(0, (await ShopFixture.RunAsync("scan", _folder.Root)).Code);
         Assert.Equal(

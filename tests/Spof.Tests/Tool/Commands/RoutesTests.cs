@@ -12,7 +12,7 @@ public sealed class RoutesTests : IDisposable
             "src/Billing.csproj",
             """
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Npgsql.DependencyInjection" Version="10.0.0" /><Using Include="Npgsql" /></ItemGroup>
             </Project>
             """
@@ -242,7 +242,7 @@ public sealed class RoutesTests : IDisposable
             "src/Billing.csproj",
             """
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><PackageReference Include="Neo4j.Driver" Version="99.0.0" /></ItemGroup>
             </Project>
             """

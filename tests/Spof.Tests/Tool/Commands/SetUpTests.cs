@@ -28,7 +28,7 @@ public sealed class SetUpTests : IDisposable
         _shop.Write("spof.yml", "system: mine\n");
         _shop.Write(".gitlab-ci.yml", "");
         _shop.Write("AGENTS.md", "Ours.\n");
-        _shop.Write("global.json", """{ "sdk": { "version": "10.0.100" } }""");
+        _shop.Write("global.json", """{ "sdk": { "version": "11.0.100" } }""");
         _shop.Write(
             ".config/dotnet-tools.json",
             """{ "version": 1, "isRoot": true, "tools": { "dotnet-ef": { "version": "10.0.0", "commands": ["dotnet-ef"] } } }"""

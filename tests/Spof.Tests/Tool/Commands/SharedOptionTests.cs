@@ -192,7 +192,7 @@ public sealed class SharedOptionTests : IDisposable
             case "routes":
                 _shop.Write(
                     "src/Web.csproj",
-                    """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+                    """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
                 );
                 _shop.Write("src/Program.cs", """var app = WebApplication.Create(args); app.MapGet("/", () => 1); app.Run();""");
                 break;

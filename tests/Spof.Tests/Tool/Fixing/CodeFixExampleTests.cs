@@ -86,7 +86,7 @@ public sealed class CodeFixExampleTests
         $"""
             <Project Sdk="{sdk}">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
               </PropertyGroup>
               <ItemGroup>{string.Concat(references)}</ItemGroup>

@@ -10,7 +10,7 @@ public sealed class CodeFixTests
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk.Web">
           <PropertyGroup>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>net11.0</TargetFramework>
             <ImplicitUsings>enable</ImplicitUsings>
           </PropertyGroup>
           <ItemGroup>
@@ -103,7 +103,7 @@ public sealed class CodeFixTests
         Assert.Matches("^run 2 replicas", $"{second["summary"]}");
         Assert.Equal([ProgramPath, ProjectPath, "web.yaml"], folder.ChangedPaths);
         Assert.Contains(
-            "Include=\"Microsoft.AspNetCore.DataProtection.StackExchangeRedis\" Version=\"10.",
+            "Include=\"Microsoft.AspNetCore.DataProtection.StackExchangeRedis\" Version=\"11.",
             folder.Read(ProjectPath),
             StringComparison.Ordinal
         );

@@ -229,16 +229,18 @@ public sealed class RetryFixTests
             """(Db db, IHttpClientFactory f) => f.CreateClient("a").GetStringAsync("/" + db.SaveChanges())""",
             Context
         );
-        folder.Add(ProjectPath, folder.Read(ProjectPath).Replace("net10.0", framework));
+        folder.Add(ProjectPath, folder.Read(ProjectPath).Replace("net11.0", framework));
 
         Assert.NotEmpty(await folder.WriteAsync(rule));
         Assert.Equal(isFixed, folder.ChangedPaths.Length > 0);
     }
 
     [Theory]
+    [InlineData("net11.0", "", "11.0.0")]
     [InlineData("net10.0", "", "10.0.0")]
+    [InlineData("net11.0", "10.0.2", "10.0.0")]
     [InlineData("net8.0", "", "9.2.0")]
-    [InlineData("net10.0", "9.0.5", "9.2.0")]
+    [InlineData("net11.0", "9.0.5", "9.2.0")]
     [InlineData("net8.0", "8.0.0", null)]
     public async Task The_package_fits_the_framework_and_downgrades_nothing(
         string framework,
@@ -248,7 +250,7 @@ public sealed class RetryFixTests
     {
         var reference =
             httpVersion == "" ? "" : $"""<PackageReference Include="Microsoft.Extensions.Http" Version="{httpVersion}" />""";
-        using var folder = Create(Client, Call).Add(ProjectPath, CreateProject(reference).Replace("net10.0", framework));
+        using var folder = Create(Client, Call).Add(ProjectPath, CreateProject(reference).Replace("net11.0", framework));
 
         var fix = Assert.Single(await folder.WriteAsync("SPOF3001"))!;
 
@@ -269,7 +271,7 @@ public sealed class RetryFixTests
 
         Assert.Contains("""<PackageReference Include="Microsoft.Extensions.Http.Resilience" />""", folder.Read(ProjectPath));
         Assert.Contains(
-            "Http.Resilience\" Version=\"10.0.0\" />\n    <PackageVersion Include=\"Polly\"",
+            "Http.Resilience\" Version=\"11.0.0\" />\n    <PackageVersion Include=\"Polly\"",
             folder.Read("Directory.Packages.props")
         );
     }
@@ -346,7 +348,7 @@ public sealed class RetryFixTests
     private static string CreateProject(string item) =>
         $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><Using Include="Microsoft.EntityFrameworkCore" />{item}</ItemGroup>
             </Project>
             """;

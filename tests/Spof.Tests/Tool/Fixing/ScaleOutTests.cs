@@ -765,7 +765,7 @@ public sealed class ScaleOutTests
         string[] all = ["Npgsql.EntityFrameworkCore.PostgreSQL", "Microsoft.Extensions.Caching.StackExchangeRedis", .. packages];
         var project = $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup>
                 {string.Join("\n    ", all.Select(id => $"""<PackageReference Include="{id}" Version="*" />"""))}
               </ItemGroup>

@@ -56,7 +56,7 @@ public sealed class SharedScanTests
     public async Task A_program_uses_the_package_and_the_helper_that_the_fix_of_its_library_adds()
     {
         const string Properties =
-            "<PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+            "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
         using var folder = new FixFolder(
             ("Rates/Rates.csproj", $"<Project Sdk='Microsoft.NET.Sdk'>{Properties}</Project>"),
             ("Rates/Clients/Rates.cs", CreateClient("Rates", "api.exchangerate.host")),

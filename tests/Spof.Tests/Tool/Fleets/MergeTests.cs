@@ -497,7 +497,7 @@ public sealed class MergeTests
         new SmallSystem()
             .AddFile(
                 "Acme.Rates.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
             )
             .AddFile(
                 "Rates.cs",

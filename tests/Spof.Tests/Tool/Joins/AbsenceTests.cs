@@ -89,7 +89,7 @@ public sealed class AbsenceTests
             """;
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
               <ItemGroup><ProjectReference Include="../contracts/contracts.csproj" /></ItemGroup>
             </Project>
             """;

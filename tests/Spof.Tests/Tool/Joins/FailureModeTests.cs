@@ -361,7 +361,7 @@ public sealed class FailureModeTests
             .AddFile("main.bicep", Template)
             .AddFile(
                 "Desk/Desk.csproj",
-                "<Project Sdk='Microsoft.NET.Sdk'><PropertyGroup><TargetFramework>net10.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup></Project>"
+                "<Project Sdk='Microsoft.NET.Sdk'><PropertyGroup><TargetFramework>net11.0</TargetFramework><AzureFunctionsVersion>v4</AzureFunctionsVersion></PropertyGroup></Project>"
             )
             .AddFile(
                 "Desk/Loans.cs",

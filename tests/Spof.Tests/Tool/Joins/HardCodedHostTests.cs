@@ -21,7 +21,7 @@ public sealed class HardCodedHostTests
     {
         var project = $"""
             <Project Sdk="{sdk}">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType>{property}</PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType>{property}</PropertyGroup>
             </Project>
             """;
         var system = new SmallSystem().AddFile("bot/bot.csproj", project).AddFile("bot/Program.cs", Call);

@@ -221,7 +221,7 @@ public sealed class HiddenFailureTests
     {
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup>
             </Project>
             """;
@@ -238,7 +238,7 @@ public sealed class HiddenFailureTests
     {
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
               <ItemGroup><PackageReference Include="Microsoft.Azure.WebJobs.Host.Storage" Version="5.0.2" /></ItemGroup>
             </Project>
             """;

@@ -450,7 +450,7 @@ public sealed class InstanceTests
     )
     {
         const string Project =
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>"""
             + """<ItemGroup><ProjectReference Include="../core/core.csproj" /></ItemGroup></Project>""";
         const string Routes = """
             app.MapPut("/", (Shelf shelf, int book, string reader) => shelf.Lend(book, reader));
@@ -465,7 +465,7 @@ public sealed class InstanceTests
             .AddFile("post/post.csproj", Project)
             .AddFile(
                 "core/core.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
             )
             .AddFile(
                 "core/Shelf.cs",

@@ -134,7 +134,7 @@ public sealed class ProtectionConditionTests
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup><OutputType>Library</OutputType><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
               <ItemGroup></ItemGroup>
             </Project>
             """;

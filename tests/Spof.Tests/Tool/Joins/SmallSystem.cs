@@ -25,7 +25,7 @@ internal sealed class SmallSystem
                 $"{name}/{name}.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                   <ItemGroup>{string.Concat(
                     packages.Select(p => p.Split('@')).Select(p =>
                         $"<PackageReference Include='{p[0]}' Version='{p.ElementAtOrDefault(1) ?? "*"}' />"

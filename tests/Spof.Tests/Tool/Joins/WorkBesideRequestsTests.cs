@@ -94,7 +94,7 @@ public sealed class WorkBesideRequestsTests
                 "night/night.csproj",
                 $"""
                 <Project Sdk="{sdk}">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><OutputType>Exe</OutputType></PropertyGroup>
                   <ItemGroup><ProjectReference Include="../desk/desk.csproj" /></ItemGroup>
                 </Project>
                 """

@@ -126,7 +126,7 @@ public sealed class WorkloadContentTests
             """public class OrdersController : ControllerBase { [HttpGet("/orders")] public int Get() => 1; }""";
         const string Project = """
             <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><AWSProjectType>Lambda</AWSProjectType></PropertyGroup>
               <ItemGroup><ProjectReference Include="../desk/desk.csproj" /><PackageReference Include="Amazon.Lambda.Core" Version="2.5.0" /></ItemGroup>
             </Project>
             """;

@@ -230,7 +230,7 @@ public sealed class ProtocolTests : IDisposable
     public async Task Unsaved_code_and_projects_change_the_code_lenses_and_the_code_findings()
     {
         const string Project =
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>""";
         const string Analyzers =
             """<ItemGroup><PackageReference Include="SpofAnalyzers" Version="1.0.0" PrivateAssets="all" /></ItemGroup>""";
         const string Program = """

@@ -20,7 +20,7 @@ public sealed class AttributeAcceptanceTests : IDisposable
     {
         _shop.Write(
             "src/Prices/Prices.csproj",
-            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
         );
         _shop.Write(
             "src/Prices/Program.cs",

@@ -63,7 +63,7 @@ public sealed class CallChainTests
                     $"src/{project}/{project}.csproj",
                     """
                     <Project Sdk="Microsoft.NET.Sdk.Web">
-                      <PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
+                      <PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>
                       <ItemGroup>
                         <PackageReference Include="Microsoft.Extensions.Http.Resilience" Version="10.11.0" />
                         <PackageReference Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.3" />

@@ -113,7 +113,7 @@ public sealed class RouteLossTests
             Compose + "\n  web: { image: acme/web:1, ports: ['81:8080'] }\n",
             (
                 "src/Web/Web.csproj",
-                "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"
+                "<Project Sdk=\"Microsoft.NET.Sdk.Web\"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"
             ),
             (
                 "src/Web/Program.cs",

@@ -20,7 +20,7 @@ internal sealed partial class SecretTree : IDisposable
             "Web/Web.csproj",
             """
             <Project Sdk="Microsoft.NET.Sdk.Web">
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
               <ItemGroup>
                 <PackageReference Include="Npgsql" Version="9.0.0" />
                 <PackageReference Include="StackExchange.Redis" Version="2.8.0" />
@@ -285,7 +285,7 @@ internal sealed partial class SecretTree : IDisposable
             """
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <!-- the key is Winter2026!a1 -->
-              <PropertyGroup><TargetFramework>net10.0</TargetFramework><DeployKey>Winter2026!a2</DeployKey></PropertyGroup>
+              <PropertyGroup><TargetFramework>net11.0</TargetFramework><DeployKey>Winter2026!a2</DeployKey></PropertyGroup>
               <PropertyGroup Condition="'$([System.Text.Encoding]::UTF8.GetString('Winter2026!a3'))' == 'Winter2026!a4'"><TargetFramework>net9.0</TargetFramework></PropertyGroup>
               <ItemGroup>
                 <PackageReference Include="Npgsql" Version="9.0.0" /><PackageReference Include="StackExchange.Redis" Version="2.8.0" />

@@ -26,7 +26,7 @@ internal sealed class Shop : IDisposable
             .WithFile(
                 "src/Checkout/Checkout.csproj",
                 """
-                <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>
+                <Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>
                 """
             );
 

@@ -449,7 +449,7 @@ public sealed class SystemChoiceTests : IDisposable
     private void WriteProject(string folder, string sdk = "Microsoft.NET.Sdk.Web", string more = "") =>
         _folder.WithFile(
             GetProjectFilePath(folder),
-            $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net10.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>"""
+            $"""<Project Sdk="{sdk}"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>{more}</Project>"""
         );
 
     private void WriteSolution(string path, string[] projects) =>

@@ -33,7 +33,7 @@ public sealed class IsolationTests
                 "repo/App/App.csproj",
                 $"""
                 <Project Sdk="Microsoft.NET.Sdk.Web">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework><AssemblyName>$([System.IO.File]::WriteAllText('{Mark}name', 'x'))App</AssemblyName></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework><AssemblyName>$([System.IO.File]::WriteAllText('{Mark}name', 'x'))App</AssemblyName></PropertyGroup>
                   <UsingTask TaskName="Write" TaskFactory="RoslynCodeTaskFactory" AssemblyFile="$(MSBuildToolsPath)/Microsoft.Build.Tasks.Core.dll">
                     <Task><Code Type="Fragment" Language="cs">System.IO.File.WriteAllText("{Mark}inline", "x");</Code></Task>
                   </UsingTask>
@@ -84,7 +84,7 @@ public sealed class IsolationTests
             )
             .WithFile(
                 "repo/App/App.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
             );
 
         await ShopFixture.RunAsync("scan", folder["repo"], "--exact", "--fail-on", "none");

@@ -27,7 +27,7 @@ public sealed class ManifestOnlyScanTests
             .WithFile("app.yaml", ShopFixture.Manifest)
             .WithFile(
                 "Web/Web.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
             )
             .WithFile("Web/Program.cs", "WebApplication.Create().Run();");
 

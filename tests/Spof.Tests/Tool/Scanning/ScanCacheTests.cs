@@ -16,7 +16,7 @@ public sealed class ScanCacheTests
             .WithFile("shop/deploy/app.yaml", ShopFixture.Manifest)
             .WithFile(
                 "shop/Web/Web.csproj",
-                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>"""
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>"""
             )
             .WithFile("shop/Web/Program.cs", "WebApplication.Create().Run();");
 

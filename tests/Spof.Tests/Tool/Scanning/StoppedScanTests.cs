@@ -18,7 +18,7 @@ public sealed class StoppedScanTests
                 "App/App.csproj",
                 """
                 <Project Sdk="Microsoft.NET.Sdk">
-                  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+                  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
                   <Target Name="Wait" BeforeTargets="CoreCompile"><Exec Command="echo $$ &gt; $(MSBuildProjectDirectory)/../begun; exec sleep 600" /></Target>
                 </Project>
                 """
