@@ -19,6 +19,8 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-dotnet@v5
         with: { dotnet-version: 11.x }
+      - uses: actions/setup-node@v5
+        with: { node-version: 26 }
       # .ci/run uses micromamba to install Helm, Kustomize, OpenTofu and the linters.
       - uses: mamba-org/setup-micromamba@v2
       # .ci/run installs system packages only as root. The runner already has Chromium, jq and curl.

@@ -18,8 +18,8 @@ internal sealed class PageBenchmark(string tool, string browserPath, string cyto
 {
     private const string Graph = """
         async () => {
-          const bytes = Uint8Array.from(atob(document.getElementById('overview').textContent), c => c.charCodeAt(0));
-          const [{ parts, edges }] = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('deflate'))).json();
+          const bytes = Uint8Array.from(atob(document.getElementById('data').textContent), c => c.charCodeAt(0));
+          const { targets: [{ parts, edges }] } = await new Response(new Response(bytes).body.pipeThrough(new DecompressionStream('deflate'))).json();
           return JSON.stringify([...parts.map(p => ({ data: { id: p.id, label: p.name } })),
             ...Array.from({ length: edges.length / 3 }, (_, i) => ({ data: { source: parts[edges[3 * i]].id, target: parts[edges[3 * i + 1]].id } }))]);
         }

@@ -176,9 +176,14 @@ public static class QualityGate
     }
 
     /// <summary>Returns true if the gate, with its default options, can neither pass nor fail an assessment.</summary>
-    public static bool IsInconclusive(Assessment assessment) =>
-        Decide(assessment, FindingLevel.Error, strict: false, enforceSlos: false, requestedProject: null).Outcome
-        == GateOutcome.Inconclusive;
+    public static bool IsInconclusive(Assessment assessment) => FindInconclusiveCause(assessment) is not null;
+
+    /// <summary>Returns why the gate, with its default options, can neither pass nor fail an assessment; null if it can.</summary>
+    public static string? FindInconclusiveCause(Assessment assessment) =>
+        Decide(assessment, FindingLevel.Error, strict: false, enforceSlos: false, requestedProject: null)
+            is { Outcome: GateOutcome.Inconclusive } result
+            ? result.Reason.Replace("inconclusive: ", "", StringComparison.Ordinal)
+            : null;
 
     private static bool IsCertainInstanceFailure(Finding finding) =>
         finding

@@ -147,8 +147,9 @@ internal static class SeverityPolicy
             > MaxCriticalTier => FindingLevel.Warning,
             _ => FindingLevel.Error,
         };
-        var origin = entryPoint.TierBasis == PremiseBasis.Guessed ? ", which is guessed" : "";
-        return decision.Limit(maximum, $"'{entryPoint.Name}' has tier {entryPoint.Tier}{origin}");
+        var role = entryPoint.Tier > MaxCriticalTier ? "is not critical for users" : "is critical for users";
+        var origin = entryPoint.TierBasis == PremiseBasis.Guessed ? ", guessed" : "";
+        return decision.Limit(maximum, $"'{entryPoint.Name}' {role} (tier {entryPoint.Tier}{origin})");
     }
 
     private static string? GetNonProductionReason(DeploymentTarget target) =>

@@ -276,7 +276,7 @@ internal sealed class KubernetesWorkloadEditor(
 
         var description = new ProposedEdit("spread the pods over hosts")
         {
-            Caution = "A pod stays pending while fewer than two nodes have room for it.",
+            Caution = "A pod stays pending while fewer than two nodes have room for it. The nodes can be in one zone.",
         };
         return new(description, source, item => ListSpreadChanges(item, "kubernetes.io/hostname", "spreadOverHosts"));
     }

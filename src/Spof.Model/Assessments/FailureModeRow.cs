@@ -65,11 +65,6 @@ public sealed record FailureModeRow(string TargetId, string Name, FailureModeSta
     /// <summary>Returns true if the outage is prevented or accepted, so that only weaknesses remain.</summary>
     public bool HasOnlyLimitedRisk() => Status == FailureModeStatus.Accepted || Loss.Kind is LossKind.Failover or LossKind.State;
 
-    /// <summary>Returns true if the call graph shows that some clients together fail at least half of the certain loss.</summary>
-    public bool IsMostlyLostThrough(IEnumerable<Finding> clients) =>
-        clients.Sum(client => client.CallPath?.EntryCount ?? 0) * 2
-        >= Math.Max(1, Loss.Certain?.Routes + Loss.Certain?.Jobs ?? 0);
-
     /// <summary>Returns the fingerprints of all its findings, starting with that of the failure.</summary>
     public IEnumerable<string> GetFingerprints() => Failure is null ? Weaknesses : Weaknesses.Prepend(Failure);
 }

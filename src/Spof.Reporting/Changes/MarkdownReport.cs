@@ -139,7 +139,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         [
             _headline.Risks.DescribeOmitted(shown),
             .. QuestionText.DescribeAll(assessment, _headline.Questions, MaxNamesInQuestion).Select(question => $"? {question}"),
-            _headline.FailureModes.DescribeUnresolvedCalls(),
+            _headline.DescribeUnresolvedCalls(),
         ];
         return risks.Concat(sentences.OfType<string>().Select(sentence => Escape(sentence) + "\n\n"));
     }

@@ -3,7 +3,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using System.Text.RegularExpressions;
 
 namespace Spof.Reporting;
@@ -14,15 +13,27 @@ namespace Spof.Reporting;
 /// </summary>
 public static partial class HtmlReport
 {
+    /// <summary>The scripts of the page. They share one scope, and the last one starts it.</summary>
+    private static readonly string[] Scripts =
+    [
+        "simulation.js",
+        "elements.js",
+        "sections.js",
+        "impact.js",
+        "map.js",
+        "map-view.js",
+        "risks-view.js",
+        "estimates-view.js",
+        "page.js",
+    ];
+
     /// <summary>Writes the page.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="assessment">The analysis result.</param>
-    /// <param name="version">The version of the tool.</param>
-    public static void Write(TextWriter output, Assessment assessment, string version)
+    /// <param name="run">The version of the tool, and the folder to which the paths of a diff are relative.</param>
+    public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
-        var content = new PageDataBuilder(assessment, version);
-        var script =
-            ReadResource("simulation.js") + ReadResource("elements.js") + ReadResource("map.js") + ReadResource("page.js");
+        var script = string.Concat(Scripts.Select(ReadResource));
         var style = ReadResource("page.css");
         var page = GetPlaceholderRegex().Replace(ReadResource("page.html"), match => GetPlaceholderValue(match.Groups[1].Value));
         output.Write(page);
@@ -35,8 +46,7 @@ public static partial class HtmlReport
                 "name" => WebUtility.HtmlEncode(SafeText.MakeSafe(assessment.System.Name)),
                 "style" => style,
                 "script" => script,
-                "overview" => SerializeAndCompress(content.CreateOverview(), PageJsonContext.Default.PageTargetOverviewArray),
-                _ => SerializeAndCompress(content.CreateDetails(), PageJsonContext.Default.PageTargetDetailsArray),
+                _ => SerializeAndCompress(CreateData(assessment, run)),
             };
     }
 
@@ -47,15 +57,32 @@ public static partial class HtmlReport
         return reader.ReadToEnd().ReplaceLineEndings("\n");
     }
 
+    private static PageData CreateData(Assessment assessment, RunContext run)
+    {
+        var headline = new ScanHeadline(assessment);
+        var about = new PageAboutBuilder(assessment, headline);
+        return new(
+            Phrases.Capitalize($"{headline}."),
+            about.DescribeLead(),
+            new PageRiskBuilder(assessment, run.PathPrefix).Build(headline.Risks),
+            [
+                .. assessment.System.AnalyzedTargets.Select(target =>
+                    new PageTargetBuilder(assessment, target).Build(headline.Risks)
+                ),
+            ],
+            about.Build(run.ToolVersion)
+        );
+    }
+
     private static string ComputeCspHash(string text) =>
         "sha256-" + Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static string SerializeAndCompress<T>(T data, JsonTypeInfo<T> type)
+    private static string SerializeAndCompress(PageData data)
     {
         using var packed = new MemoryStream();
         using (var deflate = new ZLibStream(packed, CompressionLevel.Optimal))
         {
-            JsonSerializer.Serialize(deflate, data, type);
+            JsonSerializer.Serialize(deflate, data, PageJsonContext.Default.PageData);
         }
 
         return Convert.ToBase64String(packed.ToArray());

@@ -16,7 +16,6 @@ internal sealed class ScanHeadline
         _basis = QualityGate.IsInconclusive(assessment) ? AssessmentBasis.Inconclusive : assessment.Basis;
         Findings = [.. assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)];
         SpofCount = Findings.Count(IsSpof);
-        FailureModes = new FailureModeTable(assessment);
         Risks = new RiskList(assessment);
         Questions = QuestionFinder.FindOpen(assessment);
     }
@@ -30,7 +29,10 @@ internal sealed class ScanHeadline
     /// <summary>The <see cref="Findings"/>, grouped by their cause.</summary>
     public RiskList Risks { get; }
 
-    public FailureModeTable FailureModes { get; }
+    /// <summary>The services that were taken to serve users, such as "web (212 routes)".</summary>
+    public ImmutableArray<string> ServedBy => [.. _assessment.FailureModes.Services.Select(service => service.ToString())];
+
+    public bool IsInconclusive => _basis == AssessmentBasis.Inconclusive;
 
     /// <summary>The open questions.</summary>
     public ImmutableArray<Question> Questions { get; }
@@ -38,7 +40,7 @@ internal sealed class ScanHeadline
     /// <summary>True if the deployment was analyzed with full coverage and has no certain or possible SPOF.</summary>
     public bool IsAllClear =>
         _basis == AssessmentBasis.Deployment
-        && !FailureModes.ServedBy.IsEmpty
+        && !ServedBy.IsEmpty
         && SpofCount == 0
         && Questions.IsEmpty
         && _assessment.FailureModes.UnresolvedCalls is null
@@ -61,6 +63,26 @@ internal sealed class ScanHeadline
     {
         var findingsBySeverity = Findings.GroupBy(f => f.Level).OrderByDescending(g => g.Key);
         return string.Join(", ", findingsBySeverity.Select(FormatSeverityCount));
+    }
+
+    /// <summary>Returns the sentences about the calls whose destination is unknown; null if there are none.</summary>
+    /// <param name="routesCommand">The command that lists those calls.</param>
+    public string? DescribeUnresolvedCalls(string routesCommand = "spof routes")
+    {
+        var analysis = _assessment.FailureModes;
+        var hasFailedRestore = _assessment.System.Gaps.Any(gap => gap is { IsError: true, Subject: GapSubject.Packages });
+        var restore = hasFailedRestore ? "Fix the restore, and scan again." : "Run 'dotnet restore', and scan again.";
+        if (analysis.UnresolvedCalls is not var (calls, routes, jobs))
+        {
+            return analysis.HasCallsIntoMissingPackages ? $"Not resolved: calls into missing packages. {restore}" : null;
+        }
+
+        var callers =
+            routes > 0
+                ? $"on {Phrases.FormatCount(routes, "route", "routes")}"
+                : $"in {Phrases.FormatCount(jobs, "job", "jobs")}";
+        var step = analysis.HasCallsIntoMissingPackages ? restore : $"Details: {routesCommand}";
+        return $"Not resolved: {Phrases.FormatCount(calls, "call", "calls")} {callers}. {step}";
     }
 
     private static bool IsPossibleDomainFailure(Finding finding) =>

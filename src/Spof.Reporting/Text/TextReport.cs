@@ -65,10 +65,10 @@ public sealed class TextReport(
         var header = new ScanHeader(assessment, _screen);
         var services = new ServiceTable(assessment, _screen, _commands);
         header.FormatTitle(headline).ForEach(output.WriteLine);
-        var unresolvedCalls = headline.FailureModes.DescribeUnresolvedCalls(_commands.FormatRoutesCommand());
+        var unresolvedCalls = headline.DescribeUnresolvedCalls(_commands.FormatRoutesCommand());
         string?[] sentences =
         [
-            headline.FailureModes.ServedBy is [_, ..] served ? $"Serves users: {Phrases.FormatList(served)}" : null,
+            headline.ServedBy is [_, ..] served ? $"Serves users: {Phrases.FormatList(served)}" : null,
             .. header.DescribeAlternatives(),
             .. header.DescribeGaps(),
             .. header.DescribeUnresolvedAddresses(),

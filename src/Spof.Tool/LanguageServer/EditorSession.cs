@@ -154,7 +154,7 @@ internal sealed class EditorSession : IDisposable
             OutputFile.Write(path, stream =>
             {
                 using var writer = new StreamWriter(stream, leaveOpen: true) { NewLine = "\n" };
-                HtmlReport.Write(writer, result.Assessment, CommandLine.Version);
+                HtmlReport.Write(writer, result.Assessment, new(CommandLine.Version));
             });
             return path;
         });

@@ -98,7 +98,7 @@ internal sealed class RenderedReports : IDisposable
                         HasRulePerFinding = _style.ShouldUseFindingTitles,
                     }
                 ),
-            OutputFormat.Html => () => HtmlReport.Write(text, _assessment, _run.ToolVersion),
+            OutputFormat.Html => () => HtmlReport.Write(text, _assessment, _run),
             OutputFormat.Md => () => new MarkdownReport(_assessment, _run).WriteSummary(text),
             OutputFormat.Comment => () => new MarkdownReport(_assessment, _run).WriteComment(text, _style.CommentWhen),
             OutputFormat.Csv => () => FindingCsv.Write(text, _assessment, _run),

@@ -52,24 +52,40 @@ const keepWordsWhole = text => text.split(/( )/).flatMap(word => {
 /** Creates a badge that shows a state by shape, label and color. */
 const createBadge = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
 
-/** Appends the first `size` items to the container, and returns a button that appends the next page. */
+/** Appends the first `size` items to the container, and returns a button that appends the others. A printed page has all. */
 function appendPaged(container, items, draw, size) {
-  let shown = 0;
-  const more = createButton(undefined, '', () => show(Math.max(size, 50)), { class: 'more' });
-  function show(count) {
-    container.append(...items.slice(shown, shown += count).map(draw));
-    more.textContent = `${items.length - shown} more`;
-    more.hidden = shown >= items.length;
-  }
-  show(size);
+  const append = some => some.forEach(item => container.append(draw(item)));
+  const rest = isPrinting ? [] : items.slice(size);
+  append(items.slice(0, items.length - rest.length));
+  const more = rest.length > 0 && createButton(undefined, `Show ${rest.length} more`, () => {
+    append(rest);
+    more.hidden = true;
+  }, { class: 'more' });
   return more;
 }
 
 const createPagedList = (selector, items, draw, size) => (list => [list, appendPaged(list, items, draw, size)])(h(selector));
 
-function createTable({ title, note, head, rows }, size) {
-  const body = h('tbody');
-  const more = appendPaged(body, rows, row => h('tr', row.map((cell, i) => h('td', { 'data-label': head[i] }, i ? cell : keepWordsWhole(cell)))), size);
-  return h('section.sheet', h('h2', title), h('p.faint', note),
-    rows.length ? [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more] : h('p', 'Nothing to list.'));
+/** Creates an element that the user can expand. Its content is created when it is first shown. */
+function createDisclosure(summary, createContent, isOpen = false) {
+  const content = h('div');
+  const fill = () => content.hasChildNodes() || populateElement(content, {}, [createContent()]);
+  if (isOpen || isPrinting) fill();
+  return h('details', { open: isOpen || isPrinting ? '' : undefined, toggle: fill }, h('summary', summary), content);
 }
+
+/**
+ * Creates a drop-down list. Each option is a value and its label.
+ * @param {(value: string) => void} choose
+ */
+const createSelect = (key, label, options, chosen, choose) => h('select', { 'aria-label': label, 'data-key': key, change: event => choose(event.target.value) },
+  options.map(([value, text]) => h('option', { value, selected: value === chosen ? '' : undefined }, text)));
+
+/** Creates a search box for a URL parameter. Keep it when the page is rendered again, so that it keeps its caret. */
+const createSearchBox = (key, label) => h('input', { type: 'search', placeholder: label, 'aria-label': label, 'data-key': key, input: event => navigate({ [key]: event.target.value }) });
+
+const containsAll = (text, lowercaseWords) => lowercaseWords.every(word => text.toLowerCase().includes(word));
+
+const formatCount = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+const decodeBase64 = text => Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), c => c.charCodeAt(0));

@@ -1,12 +1,12 @@
 // Draws the dependency map and the placement map. The browser lays out the boxes, so they never overlap. Both maps limit the
 // number of items to stay readable.
 
-const MOST_IN_OVERVIEW = 8, MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
+const MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
 const STRENGTHS = ['start', 'soft', 'unknown', 'hard'];
 
 /**
- * Adds the outgoing edges (`needs`) and incoming edges (`users`) to each component. This is deferred, because the first view
- * of a large system does not use them.
+ * Adds the outgoing edges (`needs`) and incoming edges (`users`) to each component. This is deferred, because only the map
+ * uses them.
  */
 function attachEdges(target) {
   if (target.parts[0]?.needs) return;

@@ -28,9 +28,8 @@ class Walk {
   run(mode, instances, isDown) {
     // Reuse the previous result if possible, because the modes of most systems share their graphs.
     if (this.last?.instances !== instances || this.last.isDown !== isDown || this.last.count !== isDown.size) this.last = { instances, isDown, count: isDown.size, ...this.#propagate(instances, isDown) };
-    const { rounds, fallen } = this.last;
+    const { rounds } = this.last;
     return {
-      getFailed: () => fallen.map(f => this.componentOf[f]),
       getRound: component => {
         if (component < 0) return -1;
         return rounds[mode === READ ? component : this.primaryOf[component]];
@@ -56,7 +55,7 @@ class Walk {
         if (gate < 0 || ++gatesDown[gate] === this.gateThreshold[gate]) markFailed(users[u], rounds[f] + 1);
       }
     }
-    return { rounds, fallen };
+    return { rounds };
   }
 }
 
@@ -84,7 +83,6 @@ class Simulation {
     return {
       instances,
       overloaded,
-      getAffected: () => new Set([...instances.keys(), ...runs[READ].concat(runs[WRITE]).flatMap(run => run.getFailed())]),
       getStates,
       entryPoints: model.entryPoints.map(getStates),
       getFailure: component => [getModeFailure(component, READ), getModeFailure(component, WRITE)].sort((a, b) => b.state - a.state || a.round - b.round)[0],

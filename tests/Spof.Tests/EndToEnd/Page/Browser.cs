@@ -44,9 +44,14 @@ public sealed class Browser : IAsyncLifetime
         var file = _folder[Guid.NewGuid() + ".html"];
         await using (var text = new StreamWriter(file))
         {
-            HtmlReport.Write(text, assessment, "1.0");
+            HtmlReport.Write(text, assessment, new("1.0"));
         }
 
+        await OpenFileAsync(page, file, state);
+    }
+
+    public static async Task OpenFileAsync(IPage page, string file, string state = "")
+    {
         await page.GoToAsync($"{new Uri(file).AbsoluteUri}#{state}");
         await page.WaitForFunctionAsync("() => document.body.dataset.ready", new WaitForFunctionOptions { PollingInterval = 20 });
     }

@@ -20,27 +20,14 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
 
     private static readonly string[] Views =
     [
-        "tab=services",
+        "tab=risks",
+        "about=k8s:shop/Deployment/edge",
         "view=flow",
         $"view=flow&part={Database}&gone={Database}",
         "view=domains&gone=domain:zone/eu-west-1a",
-        "tab=findings",
-        "tab=fixes",
-        "tab=domains",
-        "tab=load",
-        "tab=budget",
-        "tab=coverage",
-        "tab=method",
+        "tab=estimates",
+        "tab=about",
     ];
-
-    private static Task ShowAsync(IPage page, string state) =>
-        page.EvaluateFunctionAsync(
-            "state => { history.pushState(null, '', '#' + state); dispatchEvent(new PopStateEvent('popstate')); }",
-            state
-        );
-
-    private static Task<string> GetTextAsync(IPage page, string selector) =>
-        page.EvaluateFunctionAsync<string>("selector => document.querySelector(selector).textContent", selector);
 
     private static async Task TabToAsync(IPage page, string text)
     {
@@ -83,12 +70,12 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await browser.OpenAsync(page, await Scanned.ScanFolderAsync(shop.Folder));
         foreach (var view in Views)
         {
-            await ShowAsync(page, view);
+            await page.ShowAsync(view);
             Assert.Equal(0, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, a').length"));
         }
 
-        await ShowAsync(page, "");
-        Assert.Contains("<img src=x>", await GetTextAsync(page, "main"), StringComparison.Ordinal);
+        await page.ShowAllAsync();
+        Assert.Contains("<img src=x>", await page.GetTextAsync("main"), StringComparison.Ordinal);
         Assert.StartsWith(
             "file:",
             Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)),
@@ -112,11 +99,11 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await TabToAsync(page, "Map");
         await TabToAsync(page, "orders-db");
         await TabToAsync(page, "Simulate failure");
-        Assert.Equal("Without orders-db: 4 of 6 services are affected.", await GetTextAsync(page, "[role=status]"));
+        Assert.Equal("Without orders-db, 4 of 6 services are affected.", await page.GetTextAsync("[role=status]"));
         await TabToAsync(page, "Add a standby");
         await browser.OpenAsync(page, sample, new Uri(page.Url).Fragment[1..]);
 
-        Assert.Equal("Without orders-db: no service is affected.", await GetTextAsync(page, "[role=status]"));
+        Assert.Equal("Without orders-db, no service is affected.", await page.GetTextAsync("[role=status]"));
     }
 
     [ProgramTheory("chromium")]
@@ -145,7 +132,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.EvaluateExpressionAsync(new BundledAxeScriptProvider().GetScript());
         foreach (var view in Views)
         {
-            await ShowAsync(page, $"theme={theme}&{view}");
+            await page.ShowAsync($"theme={theme}&{view}");
             var violations = await page.EvaluateExpressionAsync<string[]>(
                 "axe.run({ resultTypes: ['violations'] }).then(result => result.violations.map(v => `${v.id}: ${v.nodes[0].html}`))"
             );
@@ -156,63 +143,99 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     }
 
     [Fact]
-    public async Task The_page_opens_with_the_services_and_a_service_expands_to_its_routes()
+    public async Task A_search_and_the_filters_select_risks_and_notes()
     {
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
 
-        await page.ClickAsync(".services summary");
-        await page.WaitForSelectorAsync(".routes li");
+        await page.TypeAsync("[type=search]", "stocksetup.cs retry ");
+        Assert.StartsWith("'orders-db' runs 1 instance", await page.GetTextAsync(".statement"), StringComparison.Ordinal);
+        Assert.Equal("1 of 9 risks", await page.GetTextAsync(".risks h2"));
 
-        Assert.Equal("9 risks.", await GetTextAsync(page, "h1"));
-        Assert.Contains(
-            "orders3 routesrequires orders-db",
-            await GetTextAsync(page, ".services summary"),
+        await page.ClickButtonAsync("Show all");
+        await page.SelectAsync("[data-key=level]", "note");
+        Assert.Equal(["0 of 9 risks", "3 of 3 notes"], await page.GetTextsAsync("h2"));
+
+        await page.ShowAsync("rule=SPOF7001&service=notifier");
+        Assert.DoesNotContain(await page.GetTextsAsync(".statement"), text => text.Contains("'edge'", StringComparison.Ordinal));
+        await page.ShowAsync("rule=SPOF4001");
+        Assert.Contains("CartStore", Assert.Single(await page.GetTextsAsync(".statement")), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_new_simulation_replaces_the_failure_the_search_and_the_scroll_position()
+    {
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), $"tab=risks&gone={Database}&find=orders");
+
+        await page.ClickButtonAsync("Simulate failure of session-cache");
+
+        Assert.StartsWith("Without session-cache, ", await page.GetTextAsync(".impact h2"), StringComparison.Ordinal);
+        Assert.Equal("session-cache", await page.GetTextAsync(".card.gone b"));
+        Assert.Equal(0, await page.EvaluateExpressionAsync<int>("scrollY"));
+
+        await page.ClickButtonAsync("orders-db");
+        await page.ClickButtonAsync("Add to the failures");
+        Assert.StartsWith("Without session-cache, orders-db, ", await page.GetTextAsync(".impact h2"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_overload_is_simulated_with_one_instance_and_a_double_click_does_not_undo_a_failure()
+    {
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), "search=overloads");
+
+        await page.ClickButtonAsync("Simulate failure of catalogue");
+        Assert.StartsWith(
+            "Without 1 of 3 instances of catalogue, ",
+            await page.GetTextAsync(".impact h2"),
             StringComparison.Ordinal
         );
-        Assert.StartsWith("GET /ordersrequires orders-db", await GetTextAsync(page, ".routes li"), StringComparison.Ordinal);
-    }
 
-    [ProgramTheory("chromium")]
-    [InlineData("FragileShop")]
-    [InlineData("ResilientShop")]
-    public async Task The_page_shows_each_service_in_the_state_that_the_fail_command_reports(string sample)
-    {
-        var assessment = await Scanned.ScanSampleAsync(sample);
-        var target = assessment.System.AnalyzedTargets.Single();
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, assessment);
-        foreach (var id in target.Components.Where(c => c.CanFail).Select(c => c.Id).Concat(target.Domains.Select(d => d.Id)))
-        {
-            await ShowAsync(page, $"gone={Uri.EscapeDataString(id)}");
-            var shown = await page.EvaluateExpressionAsync<string[]>(
-                "[...document.querySelectorAll('.states summary')].map(row => row.innerText.match(/^\\S+/)[0] + row.lastChild.textContent.replaceAll(' ', ''))"
-            );
-
-            var expected = FailureSimulator
-                .SimulateFailure(assessment.System, target.Id, [id])
-                .Services.Select(s => $"{s.Service.Name}{s.State}".ToLowerInvariant());
-            Assert.Equal(expected.Order(), shown.Order());
-        }
+        await page.ShowAsync($"part={Database}");
+        await page.ClickButtonAsync("Simulate failure");
+        await page.EvaluateExpressionAsync(
+            "document.querySelector('[data-key=lose]').dispatchEvent(new MouseEvent('click', { detail: 2, bubbles: true }))"
+        );
+        Assert.Equal("orders-db", await page.GetTextAsync(".card.gone b"));
     }
 
     [Fact]
-    public async Task The_printed_page_includes_the_evidence()
+    public async Task The_map_finds_a_product_and_names_a_component_that_it_does_not_have()
     {
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
+        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), "gone=ledger&find=rabbitmq+");
+
+        Assert.Equal(["shop-queue"], (await page.GetTextsAsync(".card b")).Distinct());
+        Assert.Contains("ledger", await page.GetTextAsync(".notice"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_printed_page_has_all_views_and_all_evidence()
+    {
+        var sample = await Scanned.ScanSampleAsync("FragileShop");
+        await using var page = await browser.NewPageAsync();
+        await browser.OpenAsync(page, sample, "search=nothing-has-this");
+
         var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync());
-        Assert.StartsWith("%PDF", pdf, StringComparison.Ordinal);
-        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 3, 16);
+        await page.ShowAllAsync();
+
+        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 5, 30);
+        Assert.Equal(["Risks", "Map", "Estimates", "About this scan"], await page.GetTextsAsync(".view"));
+        Assert.InRange((await page.GetTextsAsync("[open] .finding")).Length, sample.AnalyzedFindings.Count(), int.MaxValue);
+        Assert.Empty(await page.GetTextsAsync(".more, details:not([open])"));
     }
 
     [Fact]
-    public async Task The_page_gives_no_all_clear_if_too_much_is_unknown()
+    public async Task The_cause_of_an_inconclusive_result_comes_first()
     {
         using var folder = new TemporaryFolder().WithFile("Pulumi.yaml", "name: shop\nruntime: dotnet\n");
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanFolderAsync(folder.Root));
-        Assert.StartsWith("Inconclusive", await GetTextAsync(page, "h1"), StringComparison.Ordinal);
+        await browser.OpenAsync(page, await Scanned.ScanFolderAsync(folder.Root), "tab=about");
+
+        Assert.StartsWith("Inconclusive", await page.GetTextAsync("h1"), StringComparison.Ordinal);
+        Assert.Contains("Pulumi", await page.GetTextAsync(".lead"), StringComparison.Ordinal);
+        Assert.Matches("^Why the result is inconclusive.*Pulumi", await page.GetTextAsync("main section"));
     }
 
     [Fact]

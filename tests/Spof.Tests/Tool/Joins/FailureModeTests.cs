@@ -12,8 +12,8 @@ public sealed class FailureModeTests
     private const string Checkout = $"""app.MapPost("/checkout", () => {Payment});""";
 
     [Theory]
-    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +no retries; standby\? +add retries +desk/Program.cs:\d")]
-    [InlineData(Retries, @"\? PostgreSQL \(Main\) +6 routes +not in these files\n")]
+    [InlineData("", @"! PostgreSQL \(Main\) +6 routes +SPOF2003\n")]
+    [InlineData(Retries, @"\? PostgreSQL \(Main\) +6 routes +\n")]
     public async Task One_row_joins_a_server_and_its_client(string options, string row)
     {
         var table = await GetTableAsync(CreateDesk(options));
@@ -22,11 +22,13 @@ public sealed class FailureModeTests
     }
 
     [Fact]
-    public async Task The_fix_of_a_single_server_comes_before_that_of_its_client() =>
-        Assert.Matches(
-            @"db +6 routes +1 instance, no retries.*  add a standby",
-            await GetTableAsync(CreateDesk("").Deploy("db", 1, image: "postgres:17"))
-        );
+    public async Task The_fix_of_a_single_server_comes_before_that_of_its_client()
+    {
+        var screen = (await CreateDesk("").Deploy("db", 1, image: "postgres:17").ScanAsync()).GetScreen();
+
+        Assert.Contains("add a standby", screen.Split("Fix: ")[1], StringComparison.Ordinal);
+        Assert.Contains("does not retry", screen, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("", "POST /checkout  ")]
@@ -45,14 +47,14 @@ public sealed class FailureModeTests
     }
 
     [Fact]
-    public async Task A_minor_client_without_retries_is_named()
+    public async Task A_minor_client_without_retries_joins_the_row_of_its_server()
     {
         const string Report =
             """app.MapGet("/report", () => new Npgsql.NpgsqlConnection(builder.Configuration["Main"]).OpenAsync());""";
 
         var table = await GetTableAsync(CreateDesk(Retries, Report));
 
-        Assert.Matches(@"7 routes +no retries in \w+; standby", table);
+        Assert.Matches(@"7 routes +SPOF2003", table);
     }
 
     [Fact]
@@ -149,7 +151,7 @@ public sealed class FailureModeTests
 
     [Theory]
     [InlineData("version: 1", @"✖ db.acme.io +6 routes")]
-    [InlineData("nodes: [{ match: 'host:db.acme.io', replicas: 2, failover: manual }]", "manual failover")]
+    [InlineData("nodes: [{ match: 'host:db.acme.io', replicas: 2, failover: manual }]", "db.acme.io .*SPOF7006")]
     [InlineData("nodes: [{ match: 'host:db.acme.io', replicas: 2, failover: automatic }]", @"\A[^✖]*\z")]
     public async Task The_stated_failover_of_a_hosted_database_applies(string settings, string pattern)
     {
@@ -182,7 +184,7 @@ public sealed class FailureModeTests
     }
 
     [Theory]
-    [InlineData(1, "desk .* share state, scale out")]
+    [InlineData(1, "desk +everything +SPOF40.., SPOF7001")]
     [InlineData(2, "desk +its local state")]
     public async Task The_row_of_a_program_includes_its_sessions(int replicas, string pattern)
     {
@@ -204,9 +206,11 @@ public sealed class FailureModeTests
             .Deploy("db", 1, image: "postgres:17")
             .AddObject("postgresql.cnpg.io/v1", "Cluster", "ha", "spec: { instances: 3 }");
 
-        var table = await GetTableAsync(system);
+        var assessment = await system.ScanAsync();
+        var table = assessment.GetTable();
 
-        Assert.Matches(@"\? PostgreSQL \(Main\) +6 routes +may be db or ha", table);
+        Assert.Matches(@"\? PostgreSQL \(Main\) +6 routes", table);
+        Assert.Equal(["db", "ha"], assessment.FailureModes.Rows.Single(row => row.Name == "PostgreSQL (Main)").Candidates);
         Assert.DoesNotContain("db (PostgreSQL)", table, StringComparison.Ordinal);
     }
 
@@ -247,7 +251,7 @@ public sealed class FailureModeTests
             .Deploy("desk", 2)
             .Deploy("db", 1, image: "postgres:17");
 
-        Assert.Matches(@"db +everything +1 instance", await GetTableAsync(system));
+        Assert.Matches(@"db +everything +.*SPOF7001", await GetTableAsync(system));
     }
 
     [Theory]
@@ -419,8 +423,8 @@ public sealed class FailureModeTests
 
         var table = await GetTableAsync(system, "rules: { SPOF3001: { level: warning } }");
 
-        Assert.Matches("PostgreSQL +GET /save .*add retries", table);
-        Assert.Matches("Rates +GET /rates .*add retries", table);
+        Assert.Matches("PostgreSQL +GET /save +SPOF2003", table);
+        Assert.Matches("Rates +GET /rates +SPOF3001", table);
     }
 
     [Fact]

@@ -303,7 +303,7 @@ public sealed class PrimaryFunctionTests
         var table = await GetTableAsync(system);
 
         Assert.Equal(1, table.Count('✖'));
-        Assert.Matches("✖ Docker host +everything +runs db, desk", table);
+        Assert.Matches("✖ Docker host +everything +.*SPOF7003", table);
         Assert.Contains("Also found: compose:phone", (await system.ScanAsync()).GetScreen(), StringComparison.Ordinal);
         Assert.DoesNotContain("two instances", table, StringComparison.Ordinal);
     }

@@ -17,14 +17,23 @@ internal static class ReportText
         return text.ToString();
     }
 
-    /// <summary>Returns the headline and the failure mode table of the HTML report, with two spaces between cells.</summary>
+    /// <summary>Returns the headline and the failure modes: each with its loss, the rules of its risks, and its condition.</summary>
     public static string GetTable(this Assessment assessment)
     {
         var headline = new ScanHeadline(assessment);
-        var rows = headline.FailureModes.Rows.Select(row =>
-            $"{GetSymbol(row.Status)} {row.Name}  {row.Loss}  {row.ConditionalWhy}  {row.Fix}  {row.Location}".TrimEnd() + "\n"
-        );
-        return $"{headline}\nServes users: {Phrases.FormatList(headline.FailureModes.ServedBy)}\n{string.Concat(rows)}";
+        var rows =
+            from row in assessment.FailureModes.Rows
+            let risks = headline.Findings.IntersectBy(row.GetFingerprints(), finding => finding.Fingerprint).ToList()
+            let status = risks.Max(finding => (FindingLevel?)finding.Level) switch
+            {
+                FindingLevel.Error => FailureModeStatus.Error,
+                FindingLevel.Warning => FailureModeStatus.Warning,
+                _ => row.Status,
+            }
+            let rules = risks.Select(finding => finding.RuleId).Distinct().Order()
+            let condition = row.Condition is null ? "" : $"  if {row.Condition}"
+            select $"{GetSymbol(status)} {row.Name}  {row.DescribeLoss()}  {string.Join(", ", rules)}{condition}\n";
+        return $"{headline}\nServes users: {Phrases.FormatList(headline.ServedBy)}\n{string.Concat(rows)}";
     }
 
     private static char GetSymbol(FailureModeStatus status) =>

@@ -18,18 +18,18 @@ public sealed class QuestionTests : IDisposable
     private readonly List<Question> _asked = [];
 
     [Theory]
-    [InlineData("prices", "[✖!] prices +GET /rates +1 instance")]
-    [InlineData("An outside server with no failover", "[✖!] Feed +GET /rates +no failover")]
-    [InlineData("An outside server with automatic failover", "! Feed +calls during a failover +no retries ")]
+    [InlineData("prices", "[✖!] prices +GET /rates +.*SPOF7001")]
+    [InlineData("An outside server with no failover", "[✖!] Feed +GET /rates +.*SPOF7001")]
+    [InlineData("An outside server with automatic failover", "! Feed +calls during a failover +SPOF3001\n")]
     [InlineData("Production does not use it", @"^(?![\s\S]*Feed)")]
-    [InlineData("I don't know", @"! Feed +GET /rates +no retries; failover\?")]
+    [InlineData("I don't know", @"! Feed +GET /rates +SPOF3001\n")]
     public async Task The_server_of_an_address_affects_only_the_routes_that_call_it(string answer, string row) =>
         Assert.Matches(row, await AnswerAsync(CreateDesk().Deploy("desk", 2).Deploy("prices", 1), answer));
 
     [Theory]
-    [InlineData("One", "[✖!] desk +everything +1 instance")]
+    [InlineData("One", "[✖!] desk +everything +.*SPOF7001")]
     [InlineData("Two or more", "✓ desk +everything")]
-    [InlineData("No failover", "[✖!] Feed +GET /rates +no failover")]
+    [InlineData("No failover", "[✖!] Feed +GET /rates +.*SPOF7001")]
     public async Task Answers_apply_to_a_program_without_deployment_files(string answer, string row) =>
         Assert.Matches(row, await AnswerAsync(CreateDesk(), answer));
 
