@@ -7,7 +7,8 @@ namespace Spof.Fixing;
 
 /// <summary>Reads the files that fixes change, and decides whether they may be changed. Paths are relative to the scanned folder.</summary>
 /// <param name="root">The repository and the scanned folder.</param>
-internal sealed partial class EditableFiles(ScanRoot root)
+/// <param name="ignored">The files that Git ignores.</param>
+internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
 {
     private const int HeaderLength = 600;
 
@@ -54,6 +55,7 @@ internal sealed partial class EditableFiles(ScanRoot root)
             null => "is outside the repository root",
             _ when change.Path.Any(c => char.IsControl(c) || c == '"') => "has a name that cannot be shown",
             var real when root.GetRelativePath(real).Split('/').Any(ForeignFolderNames.Contains) => "is vendored or generated",
+            _ when ignored.Contains(change.Path) => "is ignored by Git",
             _ when GetGeneratedMarkerRegex().IsMatch(change.Before.AsSpan(0, Math.Min(HeaderLength, change.Before.Length))) =>
                 "is generated",
             _ when change.IsNewFile => IsAsRead(change) ? null : "exists, but is not part of its project",

@@ -13,7 +13,7 @@ internal sealed class EditedSystem
 
     /// <summary>Creates the system as it was scanned, without edits.</summary>
     public EditedSystem(IRescanner scanner, EditableScan scan)
-        : this(scanner, scan, new(scanner.Root), [], scan.Assessment) { }
+        : this(scanner, scan, new(scanner.Root, scanner.IgnoredFiles), [], scan.Assessment) { }
 
     private EditedSystem(
         IRescanner scanner,

@@ -17,6 +17,9 @@ internal interface IRescanner
 {
     ScanRoot Root { get; }
 
+    /// <inheritdoc cref="Model.IgnoredFiles"/>
+    IgnoredFiles IgnoredFiles { get; }
+
     CodeReaderOptions CreateCodeReaderOptions();
 
     /// <summary>Scans the files, including the current <see cref="UnsavedFiles"/>.</summary>

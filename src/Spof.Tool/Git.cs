@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
+using Spof.Files;
 
 namespace Spof.Tool;
 
@@ -50,6 +51,23 @@ internal static class Git
         return git.ExitCode == 0 ? output : null;
     }
 
+    /// <summary>
+    /// Returns the ignored files of a working tree; none for any other folder, or if Git is not installed. An ignored folder that
+    /// holds the scanned one is left out, because the user has chosen it.
+    /// </summary>
+    /// <param name="root">The full path of the repository root.</param>
+    /// <param name="folder">The full path of the scanned folder.</param>
+    public static IgnoredFiles ListIgnoredFiles(string root, string folder)
+    {
+        var listed = RunInWorkingTree(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory") ?? "";
+        return new(
+            from entry in listed.Split('\0', StringSplitOptions.RemoveEmptyEntries)
+            let path = Path.GetFullPath(entry.TrimEnd('/'), root)
+            where !ScanRoot.IsSameOrUnder(path, folder)
+            select Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/')
+        );
+    }
+
     /// <summary>True if the name is a ref of the repository.</summary>
     public static bool IsCommitName(string root, string name)
     {
@@ -66,11 +84,14 @@ internal static class Git
     /// <summary>
     /// Returns the HEAD commit of a working tree's root; null for any other folder, or if Git is not installed.
     /// </summary>
-    public static string? GetHeadCommit(string root)
+    public static string? GetHeadCommit(string root) =>
+        RunInWorkingTree(root, "rev-parse", "--verify", "--quiet", "HEAD")?.Trim();
+
+    private static string? RunInWorkingTree(string root, params string[] arguments)
     {
         try
         {
-            return Path.Exists(Path.Join(root, ".git")) ? Run(root, "rev-parse", "--verify", "--quiet", "HEAD")?.Trim() : null;
+            return Path.Exists(Path.Join(root, ".git")) ? Run(root, arguments) : null;
         }
         catch (UserError)
         {

@@ -13,7 +13,7 @@ public enum EvidenceLayer
 /// <summary>One step in the evidence for a fact: its location, its text, and how it was established.</summary>
 /// <param name="Layer">Code, configuration or manifest.</param>
 /// <param name="At">File, line and column.</param>
-/// <param name="Text">A short excerpt from that location, with all secrets removed.</param>
+/// <param name="Text">A short excerpt from that location.</param>
 /// <param name="Basis">The way in which the step was established.</param>
 public sealed record Evidence(
     EvidenceLayer Layer,
@@ -22,6 +22,9 @@ public sealed record Evidence(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] PremiseBasis Basis = PremiseBasis.Read
 )
 {
+    /// <summary>A short excerpt from the location, without recognized secrets; a placeholder for one of the <see cref="IgnoredFiles"/>.</summary>
+    public string Text { get; init; } = IgnoredFiles.Current.Contains(At?.Path ?? "") ? IgnoredFiles.Placeholder : Text;
+
     /// <summary>True if the line only suggests the fact.</summary>
     [JsonIgnore]
     public bool IsGuess => Basis == PremiseBasis.Guessed;

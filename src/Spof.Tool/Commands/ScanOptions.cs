@@ -336,6 +336,7 @@ internal sealed class ScanOptions
             ProjectFile = mappedProjectFile,
             Root = MapToEarlierRevision(root),
             Settings = effectiveSettings,
+            IgnoredFiles = Git.ListIgnoredFiles(root, folder),
             Risks = LoadRisks(),
             RisksPath =
                 noConfig || parsed.GetValue(IgnoreAcceptancesOption)

@@ -32,7 +32,7 @@ internal sealed class QuotedLines(Func<string, string?> readFile)
     }
 
     private bool IsDescription(Evidence evidence) =>
-        evidence is { Layer: not EvidenceLayer.Code, At: var (path, number, _), Text.Length: > 0 }
+        evidence is { Layer: not EvidenceLayer.Code, At: var (path, number, _), Text: not ("" or IgnoredFiles.Placeholder) }
         && _linesByPath.GetOrAdd(path, _ => readFile(path)?.Split('\n'))?.ElementAtOrDefault(number - 1) is { } line
         && !Normalize(line).Contains(Normalize(evidence.Text), StringComparison.Ordinal);
 }

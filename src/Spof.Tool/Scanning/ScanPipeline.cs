@@ -136,6 +136,7 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
+        IgnoredFiles.Current = request.IgnoredFiles;
         using var monitored = budget.StartMonitoring(PhaseTimer.ReadingPhase);
         var manifestOptions = CreateManifestReaderOptions(request, budget) with { Sources = sources };
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);

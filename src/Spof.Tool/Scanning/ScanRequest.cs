@@ -21,6 +21,9 @@ internal sealed record ScanRequest
 
     public required SpofSettings Settings { get; init; }
 
+    /// <inheritdoc cref="Model.IgnoredFiles"/>
+    public IgnoredFiles IgnoredFiles { get; init; } = IgnoredFiles.None;
+
     /// <summary>The settings of the working tree, if <see cref="Settings"/> may have the gate of a base commit; otherwise null.</summary>
     public SpofSettings? ProposedSettings { get; init; }
 

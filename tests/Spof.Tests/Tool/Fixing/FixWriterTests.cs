@@ -104,7 +104,9 @@ public sealed class FixWriterTests
         new(System: null!, [new(Finding: null!, FixStatus.Fixable) { Steps = [.. steps] }]);
 
     private static void Write(FixFolder folder, params FileChange[] changes) =>
-        new FixWriter(new(new(folder.Root))).Write(CreatePlan(new ProposedEdit("edit") { Changes = [.. changes] }));
+        new FixWriter(new(new(folder.Root), IgnoredFiles.None)).Write(
+            CreatePlan(new ProposedEdit("edit") { Changes = [.. changes] })
+        );
 
     private static IEnumerable<string?> ListFiles(FixFolder folder) =>
         Directory.GetFiles(folder.Root).Select(Path.GetFileName).Order(StringComparer.Ordinal);

@@ -150,6 +150,8 @@ public sealed class SharedScanTests
 
         public ScanRoot Root => inner.Root;
 
+        public IgnoredFiles IgnoredFiles => inner.IgnoredFiles;
+
         public CodeReaderOptions CreateCodeReaderOptions() => inner.CreateCodeReaderOptions();
 
         public Task<EditableScan> ScanAsync(CodeModel? code, bool includesAdvice, CancellationToken cancellationToken)
