@@ -53,10 +53,11 @@ internal sealed partial class DeploymentInputs(CloudDeployment deployment)
 
         string Replace(Match token)
         {
+            // An empty value is the default of a pipeline parameter that the caller or the user fills in.
             var name = token.Groups["name"].Value;
-            return (
-                FindVariable(name) ?? Symbols.GetOrCreateUnknown($"pipeline {name}", $"the pipeline variable '{name}' sets it")
-            ).AsString;
+            return FindVariable(name) is { Text: { Length: > 0 } value }
+                ? value
+                : Symbols.GetOrCreateUnknown($"pipeline {name}", $"the pipeline variable '{name}' sets it").AsString;
         }
     }
 

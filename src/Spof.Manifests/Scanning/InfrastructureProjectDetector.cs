@@ -46,7 +46,7 @@ internal static partial class InfrastructureProjectDetector
 
         if (RecognizeByReferences(file) is { } format)
         {
-            return format;
+            return format == UnsupportedFormat.AspireAppHost && IsHostingLibrary(file, files) ? null : format;
         }
 
         return file.Name.Contains("apphost", StringComparison.OrdinalIgnoreCase) && HasDistributedApplicationBuilder(file, files)
@@ -125,6 +125,27 @@ internal static partial class InfrastructureProjectDetector
             package.Equals("Pulumi", StringComparison.OrdinalIgnoreCase)
             || package.StartsWith("Pulumi.", StringComparison.OrdinalIgnoreCase);
         return isPulumi ? UnsupportedFormat.Pulumi : null;
+    }
+
+    /// <summary>Returns true for a library of extension methods, which references the same package as an AppHost.</summary>
+    private static bool IsHostingLibrary(ManifestFile project, ScannedFiles files)
+    {
+        if (
+            project.Text.Contains("Aspire.AppHost.Sdk", StringComparison.OrdinalIgnoreCase)
+            || project.Text.Contains("<OutputType", StringComparison.Ordinal)
+        )
+        {
+            return false;
+        }
+
+        var sources = files
+            .GetPathsInFolder(project.Folder)
+            .Where(path => path.EndsWith(".cs", StringComparison.OrdinalIgnoreCase))
+            .ToList();
+        return sources.Count > 0
+            && !sources.Exists(path =>
+                files.Open(path)?.Text.Contains("DistributedApplication.Create", StringComparison.Ordinal) == true
+            );
     }
 
     /// <summary>Checks the program's source, because build files in parent folders can supply the package references.</summary>

@@ -116,6 +116,24 @@ public sealed class CloudSystemTests
         "go.yml",
         "steps:\n- script: terraform apply\n  env:\n    TF_VAR_n: $(Size)"
     )]
+    [InlineData(
+        "4",
+        "main.tf",
+        App,
+        "prod.tfvars",
+        "n = __Size__",
+        "go.yml",
+        "variables: { Size: 4 }\nsteps:\n- script: terraform apply"
+    )]
+    [InlineData(
+        "the pipeline variable 'Size' sets it",
+        "main.tf",
+        App,
+        "prod.tfvars",
+        "n = __Size__",
+        "go.yml",
+        "variables: { Size: '' }\nsteps:\n- script: terraform apply"
+    )]
     [InlineData("a script sets 'n'", "main.tf", App, "go.sh", "terraform apply -var n=$(unlock open-sesame)")]
     public void A_pipeline_gives_the_values_of_production(string expected, params string[] files)
     {

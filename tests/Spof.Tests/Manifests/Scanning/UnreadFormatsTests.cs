@@ -1,4 +1,5 @@
 using Spof.Model;
+using Spof.Tool.Tests;
 
 namespace Spof.Manifests.Tests.Scanning;
 
@@ -128,6 +129,21 @@ public sealed class UnreadFormatsTests
     )]
     public void An_unsupported_deployment_format_is_reported(string format, string path, string text) =>
         Assert.Equal([(format, 1)], ReadUnsupportedDeployments((path, text)));
+
+    [Theory]
+    [InlineData("public static class LedgerExtensions;", 0)]
+    [InlineData("DistributedApplication.CreateBuilder(args).Build().Run();", 1)]
+    public void A_project_with_the_AppHost_package_is_an_AppHost_only_if_it_builds_an_application(string code, int count)
+    {
+        const string Project =
+            "<Project><ItemGroup><PackageReference Include=\"Aspire.Hosting.AppHost\" /></ItemGroup></Project>";
+        using var folder = new TemporaryFolder().WithFile("Ledger/Ledger.csproj", Project).WithFile("Ledger/Code.cs", code);
+
+        var model = ManifestReader.Read(new() { Root = folder.Root }, TestContext.Current.CancellationToken);
+
+        Assert.Equal(count, model.Inputs.Count(input => input.Path == "Ledger/Ledger.csproj"));
+        Assert.DoesNotContain(model.Gaps, gap => gap.IsError);
+    }
 
     [Theory]
     [InlineData("host.json", "{ \"version\": \"2.0\" }")]
