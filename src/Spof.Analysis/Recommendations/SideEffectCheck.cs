@@ -6,7 +6,13 @@ namespace Spof.Analysis.Recommendations;
 /// <summary>Runs the system rules on a changed target, so that no advice trades one finding for another.</summary>
 internal sealed class SideEffectCheck(DeploymentTarget original, CriticalStateFinder state, CancellationToken cancellation)
 {
-    private static readonly AnalysisOptions Options = new() { ShouldEstimateAvailability = false, ShouldRecommendFixes = false };
+    /// <summary>No rule warns of a double failure.</summary>
+    private static readonly AnalysisOptions Options = new()
+    {
+        MaxOrder = 1,
+        ShouldEstimateAvailability = false,
+        ShouldRecommendFixes = false,
+    };
 
     private ILookup<(string RuleId, string NodeId), FindingLevel>? _originalSeverities;
 

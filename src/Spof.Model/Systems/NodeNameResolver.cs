@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Spof.Model;
 
 /// <summary>A component or failure domain with the names by which users can refer to it.</summary>
@@ -6,6 +8,8 @@ namespace Spof.Model;
 /// <param name="Aliases">The other ids of the same node.</param>
 public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Aliases)
 {
+    private static readonly ConditionalWeakTable<DeploymentTarget, Dictionary<string, string>> UniqueNamesByTarget = [];
+
     /// <summary>The product that reports may add to the name; null if there is none.</summary>
     public string? Product { get; init; }
 
@@ -15,23 +19,21 @@ public sealed record NamedNode(string Id, string Name, ImmutableArray<string> Al
     public static NamedNode FromDomain(FailureDomain domain) => new(domain.Id, domain.Name, []);
 
     /// <summary>Returns the name of a component or domain, or its id if another one in the target has the same name.</summary>
-    public static string GetUniqueName(DeploymentTarget target, string id)
-    {
-        var name = GetAllInTarget(target).FirstOrDefault(node => node.Id == id)?.Name;
-        if (name is null)
-        {
-            return id;
-        }
-
-        var isAmbiguous = GetAllInTarget(target).Any(node => node.Name == name && node.Id != id);
-        return isAmbiguous ? id : name;
-    }
+    public static string GetUniqueName(DeploymentTarget target, string id) =>
+        UniqueNamesByTarget.GetValue(target, FindUniqueNames).GetValueOrDefault(id, id);
 
     /// <summary>Returns all components and failure domains of a target.</summary>
     public static IEnumerable<NamedNode> GetAllInTarget(DeploymentTarget target) =>
         target.Components.Select(FromComponent).Concat(target.Domains.Select(FromDomain));
 
     internal IEnumerable<string> Ids => Aliases.Prepend(Id);
+
+    private static Dictionary<string, string> FindUniqueNames(DeploymentTarget target) =>
+        GetAllInTarget(target)
+            .DistinctBy(node => node.Id)
+            .GroupBy(node => node.Name)
+            .Where(namesakes => namesakes.Count() == 1)
+            .ToDictionary(namesakes => namesakes.First().Id, namesakes => namesakes.Key);
 }
 
 /// <summary>Resolves the node names that users write on the command line and in settings.</summary>
