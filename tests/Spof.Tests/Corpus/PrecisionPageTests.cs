@@ -8,7 +8,7 @@ public sealed class PrecisionPageTests
     [Fact]
     public async Task The_precision_page_matches_the_current_results()
     {
-        var file = Path.Combine(Checkout.GetPath("eng", "data"), "corpus.md");
+        var file = Checkout.GetPath("tests", "Spof.Tests", "Corpus", "results.md");
         var written = await PrecisionPage.WriteAsync();
 
         // After changing a rule or an expected result, set the variable for one run and review the diff.

@@ -6,7 +6,6 @@ namespace SpofAnalyzers.Corpus.PublicExamples;
 /// <param name="Rule">The rule that the example was collected for.</param>
 /// <param name="Title">A one-line description.</param>
 /// <param name="Wanted">The rules whose warnings an on-call engineer would want here.</param>
-/// <param name="First">The rules that warned when the example was first analyzed.</param>
 /// <param name="Now">The rules that warn today. They differ from the wanted rules if there is a known, accepted
 /// deviation.</param>
 /// <param name="Settings">The configuration files.</param>
@@ -15,7 +14,6 @@ internal sealed record PublicCodeExample(
     string Rule,
     string Title,
     IReadOnlySet<string> Wanted,
-    IReadOnlySet<string> First,
     IReadOnlySet<string> Now,
     IReadOnlyList<(string Path, string Text)> Settings,
     string Source
@@ -27,11 +25,11 @@ internal sealed record PublicCodeExample(
     public required string Shared { get; init; }
 
     /// <summary>Returns true if the example is relevant to the rule.</summary>
-    public bool IsRelevantTo(string rule) => Rule == rule || Wanted.Contains(rule) || First.Contains(rule) || Now.Contains(rule);
+    public bool IsRelevantTo(string rule) => Rule == rule || Wanted.Contains(rule) || Now.Contains(rule);
 
     /// <summary>
     /// Reads <c>Programs/SPOFnnnn.cs</c>. The text before the first example is shared. An example begins with <c>//# rules that
-    /// should warn, or none | title</c>. If the actual warnings differ, <c>first …</c> and <c>now …</c> can precede the title.
+    /// should warn, or none | title</c>. If the actual warnings differ, <c>now …</c> can precede the title.
     /// </summary>
     public static IReadOnlyList<PublicCodeExample> Read(string path)
     {
@@ -53,19 +51,13 @@ internal sealed record PublicCodeExample(
             rule,
             head[^1],
             wanted,
-            Said("first ") ?? wanted,
-            Said("now ") ?? wanted,
+            head is [_, var now, _] ? ParseRuleIds(now["now ".Length..]) : wanted,
             [.. settings.Select(s => (s[1], s[2]))],
             string.Join('\n', lines.Skip(1 + settings.Length))
         )
         {
             Shared = shared,
         };
-
-        IReadOnlySet<string>? Said(string when) =>
-            head[1..^1].FirstOrDefault(h => h.StartsWith(when, StringComparison.Ordinal)) is { } said
-                ? ParseRuleIds(said[when.Length..])
-                : null;
     }
 
     private static IReadOnlySet<string> ParseRuleIds(string words) =>

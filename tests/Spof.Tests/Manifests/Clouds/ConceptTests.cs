@@ -98,12 +98,12 @@ public sealed class ConceptTests
     [Fact]
     public void The_concept_table_matches_the_catalog()
     {
-        var path = Checkout.GetPath("docs", "manifests.md");
+        var path = Checkout.GetPath("docs", "rules", "cloud-checks.md");
         var rows = ResourceCatalog
             .Concepts.Values.Where(c => GetRule(c.Name) is not null)
             .OrderBy(c => GetRule(c.Name), StringComparer.Ordinal)
             .Select(c =>
-                $"| [{GetRule(c.Name)}](rules/{GetRule(c.Name)}.md) | `{c.Name}` | {c.GetConstantText("problem")} | {DescribeScope(c.Name)} | {c.GetConstantText("peers")} |\n"
+                $"| [{GetRule(c.Name)}]({GetRule(c.Name)}.md) | `{c.Name}` | {c.GetConstantText("problem")} | {DescribeScope(c.Name)} | {c.GetConstantText("peers")} |\n"
             );
         var table =
             $"| Rule | Check | The resource… | Applies to | Other scanners |\n|---|---|---|---|---|\n{string.Concat(rows)}";

@@ -5,7 +5,7 @@ internal static class DocumentationPages
 {
     public static IReadOnlyList<string> All { get; } =
     [
-        .. new[] { "docs", "samples", "eng/data", "eng/oracles" }
+        .. new[] { "docs", "samples", "eng/checks", "eng/oracles" }
             .SelectMany(f => Directory.GetFiles(Checkout.GetPath(f), "*.md", SearchOption.AllDirectories))
             .Concat(
                 new[] { "src", "tests", "eng" }
@@ -15,6 +15,7 @@ internal static class DocumentationPages
             )
             .Concat(Directory.GetFiles(Checkout.Root, "*.md"))
             .Append(Checkout.GetPath("eng", "README.md"))
+            .Append(Checkout.GetPath("tests", "Spof.Tests", "Corpus", "results.md"))
             .Order(StringComparer.Ordinal),
     ];
 

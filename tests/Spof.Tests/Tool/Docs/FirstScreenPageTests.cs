@@ -5,35 +5,36 @@ using Spof.Tool.Tests.Samples;
 
 namespace Spof.Tool.Tests.Docs;
 
-/// <summary>Verifies that the README begins with the exact output of <c>spof scan</c> for the sample.</summary>
+/// <summary>Verifies that the README files show the exact output of <c>spof scan</c> for the sample.</summary>
 public sealed class FirstScreenPageTests
 {
     private const string Begin = "<!-- first screen -->\n```\n";
     private const string End = "```\n<!-- end of first screen -->";
 
-    [Fact]
-    public async Task The_tool_page_shows_the_first_screen_of_the_sample()
+    [Theory]
+    [InlineData("README.md", 3)]
+    [InlineData("src/Spof.Tool/README.md", null)]
+    public async Task The_page_shows_the_first_screen_of_the_sample(string name, int? riskCount)
     {
         var assessment = await Scanned.ScanSampleAsync("FragileShop");
         using var text = new StringWriter { NewLine = "\n" };
+        var report = new ScanSummaryReport(text, assessment, TerminalStyle.Plain, FollowUpCommands.Default);
         text.WriteLine("$ spof scan");
-        new ScanSummaryReport(text, assessment, TerminalStyle.Plain, FollowUpCommands.Default).Write();
-        text.WriteLine($"gate: {QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false).Reason}");
-
-        var path = Checkout.GetPath("src", "Spof.Tool", "README.md");
-        var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
-        var (from, to) = (
-            page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length,
-            page.IndexOf(End, StringComparison.Ordinal)
-        );
-
-        // After you change the output, set the variable once and review the diff.
-        if (Environment.GetEnvironmentVariable("SPOF_UPDATE") == "1")
+        if (riskCount is { } count)
         {
-            await File.WriteAllTextAsync(path, page[..from] + text + page[to..], TestContext.Current.CancellationToken);
-            return;
+            report.WriteRisks(count);
+            text.WriteLine("…");
+        }
+        else
+        {
+            report.Write();
         }
 
-        Assert.Equal(text.ToString(), page[from..to]);
+        text.WriteLine($"gate: {QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false).Reason}");
+
+        var path = Checkout.GetPath(name);
+        var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
+        var from = page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
+        DocumentationPages.AssertCurrent(path, page[..from] + text + page[page.IndexOf(End, StringComparison.Ordinal)..]);
     }
 }

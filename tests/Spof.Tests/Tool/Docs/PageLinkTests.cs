@@ -34,12 +34,12 @@ public sealed partial class PageLinkTests
     }
 
     [Fact]
-    public void The_index_links_to_every_page()
+    public void The_README_links_to_every_page()
     {
-        var docs = Checkout.GetPath("docs");
-        var linked = GetLinkRegex().Matches(RemoveCode(Path.Combine(docs, "README.md"))).Select(m => m.Groups["path"].Value);
+        var linked = GetLinkRegex().Matches(RemoveCode(Checkout.GetPath("README.md"))).Select(m => m.Groups["path"].Value);
+        var pages = Directory.GetFiles(Checkout.GetPath("docs"), "*.md").Select(page => $"docs/{Path.GetFileName(page)}");
 
-        Assert.Empty(Directory.GetFiles(docs, "*.md").Select(Path.GetFileName).Except(["README.md", .. linked]));
+        Assert.Empty(pages.Except(linked));
     }
 
     [Theory]

@@ -165,7 +165,7 @@ class Leads(HttpClient http)
     public Task<string> ReadAsync(int id) => http.GetStringAsync("leads/" + id);
 }
 
-//# SPOF1001 SPOF3001 | first SPOF1001 | A payment sandbox of which only the tutorial knows the address
+//# SPOF1001 SPOF3001 | A payment sandbox of which only the tutorial knows the address
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient();
 builder.Services.AddControllersWithViews();

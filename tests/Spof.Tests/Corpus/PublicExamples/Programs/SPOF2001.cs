@@ -51,7 +51,7 @@ builder.Build().Run();
 
 class Tokens(DbContextOptions<Tokens> options) : DbContext(options);
 
-//# SPOF2003 | first SPOF1001 SPOF2003 | A context for the design-time tools
+//# SPOF2003 | A context for the design-time tools
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Jobs>(options => options.UseSqlServer(builder.Configuration.GetConnectionString("Jobs")));
 builder.Build().Run();

@@ -49,7 +49,7 @@ builder.Build().Run();
 
 class App(DbContextOptions<App> options) : DbContext(options);
 
-//# SPOF2002 SPOF2003 | first SPOF2002 | A mirror partner without the database that the driver asks for
+//# SPOF2002 SPOF2003 | A mirror partner without the database that the driver asks for
 //settings appsettings.json { "ConnectionStrings": { "Archive": "Server=sqlprod01;Failover Partner=sqlprod02;Integrated Security=true" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped(_ => new SqlConnection(builder.Configuration.GetConnectionString("Archive")));
@@ -63,7 +63,7 @@ builder.Build().Run();
 
 class Reports(DbContextOptions<Reports> options) : DbContext(options);
 
-//# SPOF2002 SPOF2003 | first SPOF2002 | One PostgreSQL host of which the primary is asked for
+//# SPOF2002 SPOF2003 | One PostgreSQL host of which the primary is asked for
 //settings appsettings.json { "ConnectionStrings": { "Main": "Host=pg-cluster;Port=5000;Database=app;Username=app;Password=x;Target Session Attributes=read-write" } }
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddNpgsqlDataSource(builder.Configuration.GetConnectionString("Main")!);
@@ -83,13 +83,13 @@ builder.Build().Run();
 
 class App(DbContextOptions<App> options) : DbContext(options);
 
-//# SPOF2003 | first none | A multi-host source that asks for the role with each connection
+//# SPOF2003 | A multi-host source that asks for the role with each connection
 var builder = WebApplication.CreateBuilder(args);
 var source = new NpgsqlDataSourceBuilder(builder.Configuration.GetConnectionString("Main") ?? "Host=pg1,pg2,pg3;Database=app").BuildMultiHost();
 builder.Services.AddSingleton(source.WithTargetSession(TargetSessionAttributes.Primary));
 builder.Build().Run();
 
-//# SPOF2002 SPOF2003 | first SPOF2002 | The old client is given the spelling of the new one
+//# SPOF2002 SPOF2003 | The old client is given the spelling of the new one
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Ledger>();
 builder.Build().Run();

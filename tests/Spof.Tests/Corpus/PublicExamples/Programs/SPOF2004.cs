@@ -16,7 +16,7 @@ using (var work = await shop.Database.BeginTransactionAsync())
 }
 app.Run();
 
-//# SPOF2004 | first none | now none | A TransactionScope around a context that enables retries in OnConfiguring
+//# SPOF2004 | now none | A TransactionScope around a context that enables retries in OnConfiguring
 using System.Transactions;
 var app = WebApplication.CreateBuilder(args).Build();
 app.MapGet("/offers", async (IConfiguration settings) =>
@@ -60,7 +60,7 @@ class Batches(Shop db)
     }
 }
 
-//# SPOF2004 | first none | now none | A bulk save extension for any context, with retries in OnConfiguring
+//# SPOF2004 | now none | A bulk save extension for any context, with retries in OnConfiguring
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Depot>(o => o.UseSqlServer(builder.Configuration.GetConnectionString("Shop")));
 var app = builder.Build();
@@ -83,7 +83,7 @@ static class Bulk
     }
 }
 
-//# none | first SPOF2004 | now SPOF2004 | A seeding transaction runs only raw SQL, which does not use the strategy
+//# none | now SPOF2004 | A seeding transaction runs only raw SQL, which does not use the strategy
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Shop"), pg => pg.EnableRetryOnFailure(4, TimeSpan.FromSeconds(3), null)));
 var app = builder.Build();

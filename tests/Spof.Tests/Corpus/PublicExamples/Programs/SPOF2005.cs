@@ -28,7 +28,7 @@ class School : DbContext
     protected override void OnConfiguring(DbContextOptionsBuilder o) => o.UseSqlite("DataSource=school.db;Cache=Shared");
 }
 
-//# SPOF2005 | first none | SQLite from the configuration, created at startup
+//# SPOF2005 | SQLite from the configuration, created at startup
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(o => o.UseSqlite(builder.Configuration.GetConnectionString("Shop")));
 var app = builder.Build();
@@ -40,7 +40,7 @@ app.MapGet("/items", (Shop db) => db.Items.ToListAsync());
 app.MapPost("/items", (Item item, Shop db) => { db.Items.Add(item); return db.SaveChangesAsync(); });
 app.Run();
 
-//# SPOF2005 | first none | A SQLite file in the content root when no connection string is set
+//# SPOF2005 | A SQLite file in the content root when no connection string is set
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddMembers(builder.Configuration, builder.Environment);
 var app = builder.Build();
@@ -62,7 +62,7 @@ static class Registration
     }
 }
 
-//# SPOF2005 | first none | A test for Development guards only the logging, not SQLite
+//# SPOF2005 | A test for Development guards only the logging, not SQLite
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(o =>
 {
@@ -77,7 +77,7 @@ app.MapGet("/items", (Shop db) => db.Items.ToListAsync());
 app.MapPost("/items", (Item item, Shop db) => { db.Items.Add(item); return db.SaveChangesAsync(); });
 app.Run();
 
-//# none | first SPOF2005 | A scoped connection to a read-only SQLite file
+//# none | A scoped connection to a read-only SQLite file
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped(_ =>
 {

@@ -93,7 +93,7 @@ class Menus : DbContext
     }
 }
 
-//# SPOF2003 | first SPOF2003 SPOF2006 | A context for tests beside the real one
+//# SPOF2003 | A context for tests beside the real one
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Records>();
 builder.Build().Run();

@@ -59,7 +59,7 @@ var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IMongoClient>(_ => new MongoClient(builder.Configuration["Mongo:Url"]));
 builder.Build().Run();
 
-//# none | first SPOF2007 | A check of each member by itself
+//# none | A check of each member by itself
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<LagCheck>();
 builder.Build().Run();

@@ -9,7 +9,7 @@ var app = builder.Build();
 app.MapGet("/visits", (IConnectionMultiplexer redis) => redis.GetDatabase().StringIncrementAsync("visits"));
 app.Run();
 
-//# SPOF2008 | first none | now none | The constructor of a Startup class connects to Redis
+//# SPOF2008 | now none | The constructor of a Startup class connects to Redis
 var builder = WebApplication.CreateBuilder(args);
 new Startup().ConfigureServices(builder.Services);
 var app = builder.Build();
@@ -42,7 +42,7 @@ class Shared
     public static ConnectionMultiplexer Redis { get { return _once.Value; } }
 }
 
-//# SPOF2008 | first none | now none | A singleton database from options with only an address and a password
+//# SPOF2008 | now none | A singleton database from options with only an address and a password
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(_ =>
 {
@@ -54,7 +54,7 @@ var app = builder.Build();
 app.MapGet("/visits", (IDatabase db) => db.StringIncrementAsync("visits"));
 app.Run();
 
-//# SPOF2008 | first none | now none | A store adds endpoints in a loop and connects in its constructor
+//# SPOF2008 | now none | A store adds endpoints in a loop and connects in its constructor
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Accounts>();
 var app = builder.Build();

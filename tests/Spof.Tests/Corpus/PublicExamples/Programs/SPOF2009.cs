@@ -1,6 +1,6 @@
 global using StackExchange.Redis;
 
-//# SPOF2009 | first SPOF1002 | now SPOF1002 | One public Redis address in the production settings, behind an environment variable
+//# SPOF2009 | now SPOF1002 | One public Redis address in the production settings, behind an environment variable
 //settings appsettings.Production.json {"RedisAddress":"52.17.3.4:6379,abortConnect=false"}
 var builder = WebApplication.CreateBuilder(args);
 var address = Environment.GetEnvironmentVariable("SHOP_REDIS") ?? builder.Configuration["RedisAddress"] ?? throw new InvalidOperationException("No cache is set.");
@@ -9,7 +9,7 @@ var app = builder.Build();
 app.MapGet("/visits", (IConnectionMultiplexer redis) => redis.GetDatabase().StringIncrementAsync("visits"));
 app.Run();
 
-//# SPOF2009 | first none | now SPOF2009 | A connection string with one private Redis address and a password
+//# SPOF2009 | now SPOF2009 | A connection string with one private Redis address and a password
 //settings appsettings.json {"ConnectionStrings":{"Redis":"192.168.20.7:6379,password=secret,abortConnect=false"}}
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IConnectionMultiplexer>(_ => ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString("Redis")!));

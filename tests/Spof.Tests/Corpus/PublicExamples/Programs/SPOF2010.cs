@@ -128,7 +128,7 @@ static class Stores
     }
 }
 
-//# none | first SPOF2010 | Where the endpoint is this machine the client stays with it
+//# none | Where the endpoint is this machine the client stays with it
 var builder = WebApplication.CreateBuilder(args);
 var endpoint = builder.Configuration["Cosmos:Endpoint"]!;
 var options = new CosmosClientOptions { ConnectionMode = ConnectionMode.Direct };

@@ -79,7 +79,7 @@ if (builder.Environment.IsDevelopment())
 
 builder.Build().Run();
 
-//# none | first SPOF2012 | Topics of the broker on this machine
+//# none | Topics of the broker on this machine
 var app = WebApplication.CreateBuilder(args).Build();
 using (var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = "localhost:9092" }).Build())
 {

@@ -70,7 +70,7 @@ static class Probe
     }
 }
 
-//# SPOF2014 | first none | Tried three times at the start, never again after it
+//# SPOF2014 | Tried three times at the start, never again after it
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddSingleton<Bus>();
 builder.Build().Run();
@@ -126,7 +126,7 @@ class Jobs(IOptions<Broker> broker)
     }
 }
 
-//# none | first SPOF2014 | The class connects on demand when it finds its connection closed
+//# none | The class connects on demand when it finds its connection closed
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddSingleton<BusConnection>();
 builder.Build().Run();
@@ -162,7 +162,7 @@ class BusConnection(IOptions<Broker> broker)
     }
 }
 
-//# none | first SPOF2014 | Recovery of the connection stays on; the consumer is registered anew by the event
+//# none | Recovery of the connection stays on; the consumer is registered anew by the event
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Deliveries>();
 builder.Build().Run();

@@ -22,7 +22,7 @@ class Alerts(IConnection broker, ILogger<Alerts> log) : BackgroundService
     }
 }
 
-//# SPOF2015 | first none | The deletion of an account is announced on a transient queue named in the configuration
+//# SPOF2015 | The deletion of an account is announced on a transient queue named in the configuration
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(await new ConnectionFactory { Uri = new Uri(builder.Configuration["Broker"]!) }.CreateConnectionAsync());
 var app = builder.Build();

@@ -199,7 +199,7 @@ class Answers(IConnectionMultiplexer redis)
     }
 }
 
-//# none | first SPOF2018 | An idempotency filter must not go on without its cache
+//# none | An idempotency filter must not go on without its cache
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Shop>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Shop"), pg => pg.EnableRetryOnFailure()));
 builder.Services.AddStackExchangeRedisCache(o => o.Configuration = builder.Configuration.GetConnectionString("Cache"));

@@ -69,7 +69,7 @@ public class SummaryController(IHttpClientFactory clients) : ControllerBase
     }
 }
 
-//# SPOF1001 SPOF3001 | first SPOF3001 | A typed client for a public news site
+//# SPOF1001 SPOF3001 | A typed client for a public news site
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient<IHeadlines, Headlines>(http =>
 {
@@ -85,7 +85,7 @@ class Headlines(HttpClient http) : IHeadlines
     public Task<string> ReadAsync() => http.GetStringAsync("world");
 }
 
-//# SPOF3001 | first none | A typed client whose only limit is more than half an hour
+//# SPOF3001 | A typed client whose only limit is more than half an hour
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddArchiveClient(builder.Configuration["Archive:Url"]!);
 var app = builder.Build();

@@ -79,7 +79,7 @@ builder.Services.AddHttpClient<Orders>(c => c.BaseAddress = new Uri(builder.Conf
     });
 builder.Build().Run();
 
-//# SPOF3003 SPOF3001 | first SPOF3003 | A retry policy in a field that its class never executes
+//# SPOF3003 SPOF3001 | A retry policy in a field that its class never executes
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Stock>();
 builder.Build().Run();

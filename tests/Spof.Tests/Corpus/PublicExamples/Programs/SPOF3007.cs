@@ -5,7 +5,7 @@ global using Microsoft.EntityFrameworkCore;
 public class Ticket { public int Id { get; set; } public bool Open { get; set; } public DateTime Due { get; set; } }
 public class Desk(DbContextOptions<Desk> options) : DbContext(options) { public DbSet<Ticket> Tickets => Set<Ticket>(); }
 
-//# SPOF3007 SPOF3001 | first SPOF3007 | A proxy for a file checker turns off the timeout and passes no token
+//# SPOF3007 SPOF3001 | A proxy for a file checker turns off the timeout and passes no token
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(new Checker(builder.Configuration["CheckerHost"]!));
 var app = builder.Build();
@@ -47,7 +47,7 @@ class Advisor(HttpClient http)
     public Task<string> AskAsync() => http.GetStringAsync("advice");
 }
 
-//# SPOF2003 SPOF3007 | first SPOF2003 | now SPOF2003 | The constructor of a context removes the command timeout for every query
+//# SPOF2003 SPOF3007 | now SPOF2003 | The constructor of a context removes the command timeout for every query
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Sales>(o => o.UseSqlServer(builder.Configuration.GetConnectionString("Sales")));
 var app = builder.Build();
@@ -78,7 +78,7 @@ if (args.Contains("--upgrade"))
 app.MapGet("/tickets", (Desk desk) => desk.Tickets.ToListAsync());
 app.Run();
 
-//# SPOF3007 | first none | The registration of the context has retries and a command timeout of zero
+//# SPOF3007 | The registration of the context has retries and a command timeout of zero
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddStorage(builder.Configuration);
 var app = builder.Build();
@@ -131,7 +131,7 @@ if (migrationRun)
 app.MapGet("/tickets", (Desk desk) => desk.Tickets.ToListAsync());
 app.Run();
 
-//# SPOF2003 SPOF3007 | first none | now SPOF2003 | A stored procedure that fills a drop-down list may run for ever
+//# SPOF2003 SPOF3007 | now SPOF2003 | A stored procedure that fills a drop-down list may run for ever
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Lookups>();
 var app = builder.Build();
@@ -153,7 +153,7 @@ class Lookups(IConfiguration configuration)
     }
 }
 
-//# SPOF2003 | first none | An administrator restores a database with no command timeout
+//# SPOF2003 | An administrator restores a database with no command timeout
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Recovery>();
 var app = builder.Build();
@@ -174,7 +174,7 @@ class Recovery(IConfiguration configuration)
     }
 }
 
-//# SPOF2003 SPOF3007 | first SPOF2003 | now SPOF2003 | A repository lifts the command timeout before any raw statement
+//# SPOF2003 SPOF3007 | now SPOF2003 | A repository lifts the command timeout before any raw statement
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Desk>(o => o.UseSqlServer(builder.Configuration.GetConnectionString("Desk")));
 builder.Services.AddScoped<TicketRepository>();

@@ -38,7 +38,7 @@ class Post
     public async Task<IChannel> Open() => await (await _line.Value).CreateChannelAsync();
 }
 
-//# SPOF3016 | first none | now none | A local of the start, kept for a health check
+//# SPOF3016 | now none | A local of the start, kept for a health check
 var builder = WebApplication.CreateBuilder(args);
 var broker = new ConnectionFactory();
 var line = new Lazy<Task<IConnection>>(() => broker.CreateConnectionAsync());
@@ -58,7 +58,7 @@ class Post
     private async Task<IConnection> Dial() => await new ConnectionFactory().CreateConnectionAsync();
 }
 
-//# SPOF3016 | first none | now none | A pool of channels that connects on another thread
+//# SPOF3016 | now none | A pool of channels that connects on another thread
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Post>();
 builder.Build().Run();

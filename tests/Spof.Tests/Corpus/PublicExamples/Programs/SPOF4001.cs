@@ -34,7 +34,7 @@ public class Carts
     public Task<bool> DeleteAsync(string id) => Task.FromResult(_carts.TryRemove(id, out _));
 }
 
-//# SPOF4001 | first none | The order store of an API, behind an interface
+//# SPOF4001 | The order store of an API, behind an interface
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IOrders, MemoryOrders>();
 var app = builder.Build();
@@ -84,7 +84,7 @@ public class OrdersController : ControllerBase
     public IActionResult Delete(Guid id) => Orders.TryRemove(id, out _) ? NoContent() : NotFound();
 }
 
-//# SPOF4001 | first none | Who is online, by connection
+//# SPOF4001 | Who is online, by connection
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR().AddStackExchangeRedis(builder.Configuration["Redis"]!);
 var app = builder.Build();
@@ -156,7 +156,7 @@ public class NotificationsController : ControllerBase
     }
 }
 
-//# SPOF2003 | first none | Settings of the database, kept for two minutes
+//# SPOF2003 | Settings of the database, kept for two minutes
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<BusinessSettings>();
 var app = builder.Build();
@@ -187,7 +187,7 @@ public sealed class BusinessSettings(IConfiguration configuration)
     }
 }
 
-//# none | first SPOF4001 | A one-time ticket for data that another request fetches
+//# none | A one-time ticket for data that another request fetches
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Tickets>();
 var app = builder.Build();
@@ -209,7 +209,7 @@ public class Tickets
     }
 }
 
-//# SPOF4001 | first none | Sessions of a hand-made web server
+//# SPOF4001 | Sessions of a hand-made web server
 var builder = WebApplication.CreateBuilder(args);
 var app = builder.Build();
 app.MapPost("/login", (string name) => SessionStorage.Get(Guid.NewGuid().ToString()).Values["user"] = name);
@@ -232,7 +232,7 @@ public static class SessionStorage
     public static bool Contains(string id) => sessions.ContainsKey(id);
 }
 
-//# SPOF3001 | first none | Results of an agent that the server fetches with the next beat; they are made anew after a restart
+//# SPOF3001 | Results of an agent that the server fetches with the next beat; they are made anew after a restart
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddHostedService<Beat>();
 builder.Build().Run();
@@ -293,7 +293,7 @@ public class CartOfPage
     public void Remove(Guid id) => _items.TryRemove(id, out _);
 }
 
-//# none | first SPOF4001 SPOF4005 | Game rooms and their players in a hub
+//# none | Game rooms and their players in a hub
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();

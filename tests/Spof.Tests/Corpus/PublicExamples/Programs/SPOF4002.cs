@@ -93,7 +93,7 @@ public class Sender(Channel<Mail> channel, IMailer mailer) : BackgroundService
     }
 }
 
-//# SPOF4002 | first none | The task queue of the documentation, which a controller gives mails to
+//# SPOF4002 | The task queue of the documentation, which a controller gives mails to
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IBackgroundTaskQueue>(_ => new BackgroundTaskQueue(100));
 builder.Services.AddHostedService<QueuedHostedService>();
@@ -275,7 +275,7 @@ public class ViewWriter(ViewEvents views, ILogger<ViewWriter> logger) : Backgrou
     }
 }
 
-//# SPOF4002 | first none | A queue of functions that send mails, drained by a worker
+//# SPOF4002 | A queue of functions that send mails, drained by a worker
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<MailTasks>();
 builder.Services.AddHostedService<MailTaskWorker>();

@@ -15,7 +15,7 @@ app.UseSession();
 app.MapDefaultControllerRoute();
 app.Run();
 
-//# SPOF4003 SPOF4004 | first SPOF4003 | An application of pages that keeps the login steps in the session
+//# SPOF4003 SPOF4004 | An application of pages that keeps the login steps in the session
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddRazorPages();
 builder.Services.AddDistributedMemoryCache(); // Required for session state

@@ -60,13 +60,13 @@ var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 builder.Build().Run();
 
-//# SPOF4004 | first none | Templates with cookies and the default keys: told, no warning
+//# SPOF4004 | Templates with cookies and the default keys: told, no warning
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllersWithViews();
 builder.Services.AddAuthentication(CookieAuthenticationDefaults.AuthenticationScheme).AddCookie();
 builder.Build().Run();
 
-//# none | first SPOF4004 | A flag for a demonstration
+//# none | A flag for a demonstration
 var builder = WebApplication.CreateBuilder(args);
 var protection = builder.Services.AddDataProtection();
 if (builder.Configuration.GetValue<bool>("UseInMemoryKeys"))

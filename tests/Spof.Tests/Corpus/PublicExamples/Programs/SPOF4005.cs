@@ -4,7 +4,7 @@ global using Microsoft.AspNetCore.SignalR;
 global using Microsoft.EntityFrameworkCore;
 global using StackExchange.Redis;
 
-//# none | first SPOF4005 | A hub sends notices to everybody and to a connection that the caller names
+//# none | A hub sends notices to everybody and to a connection that the caller names
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();
@@ -19,7 +19,7 @@ public class NoticeHub : Hub
     public override Task OnConnectedAsync() => Clients.All.SendAsync("arrived", Context.ConnectionId);
 }
 
-//# none | first SPOF4005 | A hub joins a group and sends to it
+//# none | A hub joins a group and sends to it
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();
@@ -35,7 +35,7 @@ public class TeamHub : Hub
     }
 }
 
-//# none | first SPOF4005 | A notifier behind an interface sends to a user through the hub context
+//# none | A notifier behind an interface sends to a user through the hub context
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 builder.Services.AddScoped<IAlerts, Alerts>();
@@ -51,7 +51,7 @@ public class Alerts(IHubContext<InboxHub> hub) : IAlerts
     public async Task TellAsync(string user, object body) => await hub.Clients.User(user).SendAsync("mail", body);
 }
 
-//# none | first SPOF4005 | A controller sends a private notice to a user
+//# none | A controller sends a private notice to a user
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 builder.Services.AddControllers();
@@ -72,7 +72,7 @@ public class BellController(IHubContext<BellHub> hub) : ControllerBase
     }
 }
 
-//# none | first SPOF4005 | A voting hub echoes to the caller and announces votes to all
+//# none | A voting hub echoes to the caller and announces votes to all
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSignalR();
 var app = builder.Build();

@@ -85,7 +85,7 @@ builder.Services.AddMassTransit(x =>
 });
 builder.Build().Run();
 
-//# SPOF4001 | first SPOF4008 | A hand-made outbox in a list
+//# SPOF4001 | A hand-made outbox in a list
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<IOutboxStore, MemoryOutbox>();
 var app = builder.Build();

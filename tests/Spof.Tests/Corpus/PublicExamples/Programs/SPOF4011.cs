@@ -1,6 +1,6 @@
 global using Microsoft.AspNetCore.Mvc;
 
-//# SPOF4011 | first none | A profile picture is saved under the content root
+//# SPOF4011 | A profile picture is saved under the content root
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 var app = builder.Build();
@@ -23,7 +23,7 @@ public class PortraitsController(IWebHostEnvironment env) : ControllerBase
     }
 }
 
-//# SPOF4011 | first none | A static helper saves uploaded audio under the current directory
+//# SPOF4011 | A static helper saves uploaded audio under the current directory
 var builder = WebApplication.CreateBuilder(args);
 var app = builder.Build();
 app.MapPost("/songs", (IFormFile file) => Disk.KeepAsync(file)).DisableAntiforgery();
@@ -41,7 +41,7 @@ static class Disk
     }
 }
 
-//# SPOF4011 | first none | now none | Registration creates the JSON files that hold the records of a user
+//# SPOF4011 | now none | Registration creates the JSON files that hold the records of a user
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 var app = builder.Build();
@@ -65,7 +65,7 @@ public class MembersController(IWebHostEnvironment env) : ControllerBase
     }
 }
 
-//# SPOF4011 | first none | A service copies the photo of a new article into wwwroot synchronously
+//# SPOF4011 | A service copies the photo of a new article into wwwroot synchronously
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddScoped<Articles>();
 var app = builder.Build();
@@ -86,7 +86,7 @@ public class Articles(IWebHostEnvironment env)
     }
 }
 
-//# SPOF4011 | first none | A generated image is kept in the web root and its address is returned
+//# SPOF4011 | A generated image is kept in the web root and its address is returned
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddControllers();
 var app = builder.Build();

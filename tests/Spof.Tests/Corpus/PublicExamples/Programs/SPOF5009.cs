@@ -70,7 +70,7 @@ class Poller(IHttpClientFactory clients, ILogger<Poller> log) : BackgroundServic
     }
 }
 
-//# SPOF2003 SPOF5009 | first SPOF2003 | now SPOF2003 | Stale rows are closed without a catch before the timer loop begins
+//# SPOF2003 SPOF5009 | now SPOF2003 | Stale rows are closed without a catch before the timer loop begins
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddDbContext<Desk>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Desk")));
 builder.Services.AddHostedService<Rounds>();
@@ -228,7 +228,7 @@ class Callbacks(IServiceProvider services, SemaphoreSlim signal, ILogger<Callbac
     }
 }
 
-//# none | first SPOF5009 | now SPOF5009 | A timer loop only puts messages in the local buffer of a Kafka producer
+//# none | now SPOF5009 | A timer loop only puts messages in the local buffer of a Kafka producer
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = builder.Configuration["Kafka"] }).Build());
 builder.Services.AddHostedService<Beats>();
