@@ -23,8 +23,12 @@ internal static class PackageStubs
         ["MySql.EntityFrameworkCore"] = ["MySql.EntityFrameworkCore"],
     };
 
-    /// <summary>Maps a package to the library that now contains its API. With both, each call would be ambiguous.</summary>
-    public static readonly Dictionary<string, string> MergedPackages = new() { ["Npgsql.DependencyInjection"] = "Npgsql" };
+    /// <summary>Maps a package to the library that now contains its API.</summary>
+    public static readonly Dictionary<string, string> MergedPackages = new()
+    {
+        ["MimeKit"] = "MimeKit.Core",
+        ["Npgsql.DependencyInjection"] = "Npgsql",
+    };
 
     /// <summary>Maps a package to the libraries that it depends on, which are also needed when the package is missing.</summary>
     public static readonly Dictionary<string, string[]> ImpliedDependencies = new()

@@ -53,7 +53,7 @@ foreach (var declared in PackageStubs.PackageIdsByStubAssembly.Keys)
 File.WriteAllText(Path.Combine(output, "THIRD-PARTY-NOTICES.txt"), ThirdPartyNotices.Generate(shipped, "Licenses"));
 
 // The index has one package per line: ID, version, assemblies and dependency IDs.
-var shippedIds = shipped.Select(p => p.Id).ToHashSet(StringComparer.OrdinalIgnoreCase);
+var shippedIds = shipped.Select(p => p.Id).Concat(PackageStubs.MergedPackages.Keys).ToHashSet(StringComparer.OrdinalIgnoreCase);
 var packageLines = shipped.Select(p =>
     FormatIndexLine(p.Id, p.Version, p.Assemblies.Select(a => GetOutputFileName(p, a)), GetBundledDependencies(p.DependencyIds))
 );

@@ -60,6 +60,21 @@ public sealed class ShippedLibraryTests
         Assert.InRange(compared, 80, int.MaxValue);
     }
 
+    [Theory]
+    [InlineData("Microsoft.AspNetCore.Authentication.JwtBearer", "System.IdentityModel.Tokens.Jwt.dll")]
+    [InlineData("Microsoft.AspNetCore.Authentication.OpenIdConnect", "Microsoft.IdentityModel.Protocols.dll")]
+    [InlineData("MailKit", "MimeKit.Core.dll")]
+    [InlineData("MimeKit", "MimeKit.Core.dll")]
+    [InlineData("Npgsql.DependencyInjection", "Npgsql.dll")]
+    public void A_missing_package_brings_the_assemblies_that_its_users_call(string package, string assembly)
+    {
+        var libraries = BundledLibraries.FindFallbacks([new(package, PackageVersions.ParseRange(""), IsDirect: true)], _ =>
+            false
+        );
+
+        Assert.Contains(assembly, libraries.SelectMany(library => library.Assemblies).Select(Path.GetFileName));
+    }
+
     [Fact]
     public void The_bundled_version_with_the_requested_API_is_selected()
     {

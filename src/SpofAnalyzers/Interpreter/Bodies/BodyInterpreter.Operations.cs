@@ -420,8 +420,8 @@ internal sealed partial class BodyInterpreter
         {
             if (item is IArgumentOperation argument)
             {
-                // The arguments of "[with(...)]" are no elements. Implicit ones are defaults, or stand for the elements.
-                if (!argument.IsImplicit || argument.Value.Syntax.Parent is ArgumentSyntax)
+                // The arguments of "[with(...)]" are no elements. That of a collection builder stands for the elements.
+                if (argument.Value.Syntax != operation.Syntax)
                 {
                     Evaluate(argument.Value);
                 }

@@ -111,6 +111,17 @@ public sealed class LanguageCoverageTests
         Assert.Empty(project.Entries.Single(entry => entry.Name == "GET /without").Needs);
     }
 
+    [Theory]
+    [InlineData("string.Join<int>(',', (System.Collections.Immutable.ImmutableArray<int>)[1, 2])")]
+    [InlineData("new Func<System.Collections.Immutable.ImmutableArray<int>, int>(all => all.Length)([1, 2])")]
+    [InlineData("new Func<List<int>, int>(all => all.Count)([with(capacity: 4), 1])")]
+    public async Task A_collection_expression_without_a_remote_call_leaves_nothing_unknown(string expression)
+    {
+        var project = await SampleWebApp.ReadAsync("", $"""app.MapGet("/", () => {expression});""", "");
+
+        Assert.Empty(project.Entries.SelectMany(entry => entry.Unknowns));
+    }
+
     [Fact]
     public async Task A_function_pointer_requires_the_dependencies_of_its_target_only_when_it_is_called()
     {
