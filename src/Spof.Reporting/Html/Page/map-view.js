@@ -209,10 +209,14 @@ function createDomainTable({ target, simulation, fix }) {
   ];
   const harmful = nodes.filter(node => results.get(node.id).length > 0).sort((a, b) => results.get(b.id).length - results.get(a.id).length);
   const harmless = nodes.filter(node => results.get(node.id).length === 0);
+  const unplaced = target.domains.length > 0 ? target.parts.filter(part => part.kind !== 'thirdparty' && part.shares.length === 0) : [];
+  const listNames = (/** @type {string} */ label, /** @type {string[]} */ names) =>
+    names.length > 0 && h('p.actions', label, createPagedList('span.names', names, (/** @type {string} */ name) => h('span', keepWordsWhole(name)), 12));
   return all.length > 0 && h('section.sheet.failures', h('h2', 'Hosts, zones, regions and third parties'),
     h('p.faint', `The same simulation, for the failure of each one alone${fix ? `, after the fix of ${fix.name}` : ''}.`),
     harmful.length > 0 && createTable(['If this fails', 'Services'], harmful, getCells),
-    harmless.length > 0 && h('p.actions', 'No service is affected by: ', createPagedList('span.names', harmless, (/** @type {MapNode} */ node) => h('span', keepWordsWhole(getLabel(node))), 12)),
+    listNames('No service is known to be affected by: ', harmless.map(getLabel)),
+    listNames('The files name no host or zone for these, so they may fail with any: ', unplaced.map(part => part.name)),
     nodes.length < all.length && createButton(undefined, `Simulate ${all.length - nodes.length} more`, () => navigate({ all: '1' }), { class: 'more' }));
 }
 

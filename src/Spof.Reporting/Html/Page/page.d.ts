@@ -46,7 +46,7 @@ interface Target {
 /** A component or a failure domain. */
 interface MapNode extends Partial<Part> { id: string; name: string; kind: string; parent?: string }
 
-interface Part { id: string; name: string; kind: string; what: string; instances?: number; level?: string; whose?: string; needs: Edge[]; users: Edge[] }
+interface Part { id: string; name: string; kind: string; what: string; instances?: number; level?: string; whose?: string; shares: object[]; needs: Edge[]; users: Edge[] }
 
 interface Edge { from: Part; to: Part; strength: string }
 

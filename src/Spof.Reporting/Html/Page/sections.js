@@ -59,7 +59,8 @@ const createItem = item => h('li',
   h('p', createBadge(item.tone, ITEM_LABELS[item.tone]), ' ', h('b', keepWordsWhole(item.title))),
   item.details.length > 0 && createPagedList('ul.plain.faint', item.details, (/** @type {string} */ line) => h('li', keepWordsWhole(line)), DETAILS_SHOWN),
   item.text && h('p.faint', keepWordsWhole(item.text)),
-  item.answers.map(answer => h('div.answer', h('p', answer.text), createCopyBox(`${answer.lines.join('\n')}\n`, 'Copy the answer'))));
+  item.answers.length > 0 && createDisclosure(formatCount(item.answers.length, 'answer'), () => item.answers.map(answer =>
+    h('div.answer', h('p', answer.text), createCopyBox(`${answer.lines.join('\n')}\n`, 'Copy the answer')))));
 
 /**
  * @param {Section} section

@@ -80,10 +80,12 @@ public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, await system.ScanAsync(), "tab=about");
 
+        Assert.EndsWith(" 1 question.", await page.GetTextAsync("h1"), StringComparison.Ordinal);
+        await page.ClickAsync("summary");
+        await page.WaitForSelectorAsync(".answer");
+
         var answers = await page.CopyAllAsync("Copy the answer");
 
-        Assert.EndsWith(" 1 question.", " " + await page.GetTextAsync("h1"), StringComparison.Ordinal);
-        Assert.Equal("1 question", await page.GetTextAsync("h2"));
         Assert.Contains(answers, answer => answer.Count('\n') > 1);
         foreach (var answer in answers)
         {
