@@ -24,9 +24,9 @@ internal static class BuildTemplates
                 <ManagePackageVersionsCentrally>true</ManagePackageVersionsCentrally>
               </PropertyGroup>
               <ItemGroup>
-                <PackageVersion Include="Microsoft.Extensions.Http.Resilience" Version="10.11.0" />
-                <PackageVersion Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="10.0.3" />
-                <PackageVersion Include="StackExchange.Redis" Version="3.4.35" />
+                <PackageVersion Include="Microsoft.Extensions.Http.Resilience" Version="11.1.0" />
+                <PackageVersion Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="11.0.0" />
+                <PackageVersion Include="StackExchange.Redis" Version="3.6.0" />
             {string.Join(
                 '\n',
                 analyzers.Select(a => $"""    <GlobalPackageReference Include="{a.Id}" Version="{a.Version}" />""")

@@ -15,7 +15,7 @@ BOOKINGS, CHAT = REPOSITORY / "samples/Bookings", REPOSITORY / "eng/checks/two_i
 RACE_ATTEMPTS, PERIODS = 4, 10
 WORDS = {True: "works", False: "fails"}
 IDENTITY_EDITS = [
-    (r"</ItemGroup>", r'<PackageReference Include="Microsoft.AspNetCore.Identity.EntityFrameworkCore" Version="10.0.15" />\n\g<0>'),
+    (r"</ItemGroup>", r'<PackageReference Include="Microsoft.AspNetCore.Identity.EntityFrameworkCore" Version="11.0.1" />\n\g<0>'),
     (r": DbContext\(options\)", ": Microsoft.AspNetCore.Identity.EntityFrameworkCore.IdentityDbContext(options)"),
     (r"using Bookings;", r"\g<0>\nusing Microsoft.AspNetCore.Identity;"),
     (r"var app =", r"builder.Services.AddIdentityCore<IdentityUser>().AddRoles<IdentityRole>().AddEntityFrameworkStores<Hotel>();\n\g<0>"),
@@ -32,7 +32,7 @@ if (!await roles.RoleExistsAsync("Clerk"))
     ),
 ]
 FLUENT_MIGRATOR_EDITS = [
-    (r'dbup-postgresql" Version="[\d.]+', r'FluentMigrator.Runner" Version="8.0.1" />\n<PackageReference Include="Npgsql" Version="10.0.3'),
+    (r'dbup-postgresql" Version="[\d.]+', r'FluentMigrator.Runner" Version="8.0.1" />\n<PackageReference Include="Npgsql" Version="11.0.0'),
     (r"using DbUp;", "using FluentMigrator;\nusing FluentMigrator.Runner;"),
     (
         r"(?s)var upgrader.*?\n}\n",
