@@ -19,10 +19,11 @@ public sealed record Evidence(
     EvidenceLayer Layer,
     SourcePosition At,
     string Text,
-    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] PremiseBasis Basis = PremiseBasis.Read
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault), JsonPropertyOrder(1)]
+        PremiseBasis Basis = PremiseBasis.Read
 )
 {
-    /// <summary>A short excerpt from the location, without recognized secrets; a placeholder for one of the <see cref="IgnoredFiles"/>.</summary>
+    /// <summary>A short excerpt from the location, without recognized secrets; a placeholder if Git ignores the file.</summary>
     public string Text { get; init; } = IgnoredFiles.Current.Contains(At?.Path ?? "") ? IgnoredFiles.Placeholder : Text;
 
     /// <summary>True if the line only suggests the fact.</summary>

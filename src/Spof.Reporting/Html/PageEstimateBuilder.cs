@@ -116,7 +116,7 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
             {
                 _effects.GetName(load.ComponentId),
                 FormatLoad(load.Utilisation),
-                $"one {DisplayText.Describe(afterFailure.Class)}: {afterFailure.Lost} of {load.Instances} instances",
+                $"one {DisplayText.Describe(afterFailure.Class)}: {afterFailure.Lost} of {Phrases.FormatCount(load.Instances, "instance", "instances")}",
                 FormatLoad(afterFailure.Utilisation),
                 DescribeOutcome(afterFailure),
             };

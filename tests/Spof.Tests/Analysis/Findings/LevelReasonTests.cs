@@ -24,43 +24,49 @@ public sealed class LevelReasonTests
         PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Error,
-        "one failure takes down an entry point; 'web' has tier 0"
+        "one failure takes down an entry point; 'web' is critical for users (tier 0)"
     )]
     [InlineData(
         1,
         PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Error,
-        "one failure takes down an entry point; 'web' has tier 1"
+        "one failure takes down an entry point; 'web' is critical for users (tier 1)"
     )]
     [InlineData(
         2,
         PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "one failure takes down an entry point; 'web' has tier 2"
+        "one failure takes down an entry point; 'web' is not critical for users (tier 2)"
     )]
-    [InlineData(0, PremiseBasis.Read, UsagePhases.Startup, FindingLevel.Warning, "it blocks startup; 'web' has tier 0")]
+    [InlineData(
+        0,
+        PremiseBasis.Read,
+        UsagePhases.Startup,
+        FindingLevel.Warning,
+        "it blocks startup; 'web' is critical for users (tier 0)"
+    )]
     [InlineData(
         0,
         PremiseBasis.Guessed,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "one failure takes down an entry point; a premise is guessed; 'web' has tier 0"
+        "one failure takes down an entry point; a premise is guessed; 'web' is critical for users (tier 0)"
     )]
     [InlineData(
         2,
         PremiseBasis.Guessed,
         UsagePhases.Request,
         FindingLevel.Warning,
-        "one failure takes down an entry point; a premise is guessed; 'web' has tier 2"
+        "one failure takes down an entry point; a premise is guessed; 'web' is not critical for users (tier 2)"
     )]
     [InlineData(
         3,
         PremiseBasis.Read,
         UsagePhases.Request,
         FindingLevel.Note,
-        "one failure takes down an entry point; 'web' has tier 3"
+        "one failure takes down an entry point; 'web' is not critical for users (tier 3)"
     )]
     public void A_single_point_of_failure_explains_why_it_is_not_an_error(
         int tier,
@@ -87,7 +93,10 @@ public sealed class LevelReasonTests
             .AddEntryPoint("web", 1)
             .Analyze()
             .Findings.Single();
-        Assert.Equal("one failure takes down an entry point; 'web' has tier 1", string.Join("; ", finding.LevelReasons));
+        Assert.Equal(
+            "one failure takes down an entry point; 'web' is critical for users (tier 1)",
+            string.Join("; ", finding.LevelReasons)
+        );
     }
 
     [Fact]
@@ -104,8 +113,16 @@ public sealed class LevelReasonTests
     }
 
     [Theory]
-    [InlineData(0, FindingLevel.Warning, "the failure of a host or zone takes down an entry point; 'web' has tier 0")]
-    [InlineData(2, FindingLevel.Note, "the failure of a host or zone takes down an entry point; 'web' has tier 2")]
+    [InlineData(
+        0,
+        FindingLevel.Warning,
+        "the failure of a host or zone takes down an entry point; 'web' is critical for users (tier 0)"
+    )]
+    [InlineData(
+        2,
+        FindingLevel.Note,
+        "the failure of a host or zone takes down an entry point; 'web' is not critical for users (tier 2)"
+    )]
     public void A_host_failure_is_not_an_error(int tier, FindingLevel level, string reason)
     {
         var onOne = new Placement { Kind = FailureDomainKind.Host, Shares = [new DomainShare("domain:host/h1", 2)] };

@@ -60,7 +60,8 @@ public sealed class SeverityPolicyTests
     [InlineData(FindingEffect.ReducedAvailability, 1, "it makes outages longer or more frequent")]
     internal void Some_effects_are_warnings_only_up_to_a_tier(FindingEffect effect, int lastTier, string reason)
     {
-        Assert.Equal((FindingLevel.Warning, $"{reason}; 'web' has tier {lastTier}"), Decide(effect, lastTier));
+        var role = lastTier > 1 ? "not critical" : "critical";
+        Assert.Equal((FindingLevel.Warning, $"{reason}; 'web' is {role} for users (tier {lastTier})"), Decide(effect, lastTier));
         Assert.Equal(FindingLevel.Note, Decide(effect, lastTier + 1).Level);
     }
 
@@ -77,7 +78,7 @@ public sealed class SeverityPolicyTests
     {
         var backup = Web with { Name = "backup", Tier = 3, TierBasis = PremiseBasis.Guessed };
 
-        AssertNote("'backup' has tier 3, which is guessed", Outage with { EntryPoint = backup });
+        AssertNote("'backup' is not critical for users (tier 3, guessed)", Outage with { EntryPoint = backup });
     }
 
     [Theory]

@@ -10,14 +10,14 @@ public sealed partial class ExplainLevelTests : IDisposable
     public void Dispose() => _shop.Dispose();
 
     [Theory]
-    [InlineData("", "Severity    error: one failure takes down an entry point; 'web' has tier 1\n")]
+    [InlineData("", "Severity    error: one failure takes down an entry point; 'web' is critical for users (tier 1)\n")]
     [InlineData(
         "entryPoints: [{ name: web, match: { node: web }, tier: 2 }]",
-        "Severity    warning: one failure takes down an entry point; 'web' has tier 2\n"
+        "Severity    warning: one failure takes down an entry point; 'web' is not critical for users (tier 2)\n"
     )]
     [InlineData(
         "rules: { \"SPOF70*\": { level: note } }",
-        "Severity    note: one failure takes down an entry point; 'web' has tier 1; set for SPOF70*"
+        "Severity    note: one failure takes down an entry point; 'web' is critical for users (tier 1); set\n            for SPOF70*"
     )]
     public async Task The_severity_is_shown_with_its_reason(string settings, string line)
     {

@@ -275,31 +275,29 @@ public sealed class FormatTests : IDisposable
     }
 
     [Theory]
-    [InlineData(3, 150, "web|50%|one instance: 1 of 3|75%|carried")]
-    [InlineData(2, 150, "web|75%|one instance: 1 of 2|150%|overloaded")]
-    [InlineData(1, 50, "web|50%|one instance: 1 of 1||none is left")]
+    [InlineData(3, 150, "web|50%|one instance: 1 of 3 instances|75%|carried")]
+    [InlineData(2, 150, "web|75%|one instance: 1 of 2 instances|150%|overloaded")]
+    [InlineData(1, 50, "web|50%|one instance: 1 of 1 instance||none is left")]
     public async Task The_page_shows_the_load_after_a_failure(int replicas, int load, string row)
     {
         _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(replicas));
         _shop.Write("spof.yml", $$"""nodes: [{ match: web, capacity: { max: 100, load: {{load}} } }]""");
 
-        var tables = (await ReadPageDataAsync("details")).GetProperty("tables").EnumerateObject();
+        var sections = (await ReadPageDataAsync()).GetProperty("targets")[0].GetProperty("estimates").EnumerateArray();
 
-        var table = tables
-            .SelectMany(tab => tab.Value.EnumerateArray())
-            .Single(t => t.GetProperty("title").ValueEquals("Load after a failure"));
+        var table = sections.Single(s => s.GetProperty("title").ValueEquals("Load after a failure")).GetProperty("table");
         Assert.Equal(row, string.Join('|', table.GetProperty("rows")[0].EnumerateArray()));
     }
 
     [Fact]
-    public async Task The_page_overview_lists_a_risk_that_no_failure_mode_shows()
+    public async Task The_page_lists_an_outage_that_a_change_causes()
     {
         await _shop.RunOnFolderAsync("baseline", "create");
         _shop.Write("deploy/app.yaml", ShopFixture.CreateManifestWithWebReplicas(0));
 
-        var overview = await ReadPageDataAsync("overview", "--baseline", _shop.GetPath(".spof/baseline.json"));
+        var page = await ReadPageDataAsync("--baseline", _shop.GetPath(".spof/baseline.json"));
 
-        var risk = overview.GetProperty("risks")[0];
+        var risk = page.GetProperty("risks").GetProperty("items")[0].GetProperty("block");
         Assert.Equal("error", risk.GetProperty("level").GetString());
         Assert.EndsWith("so it is down.", risk.GetProperty("text").GetString(), StringComparison.Ordinal);
     }
@@ -322,11 +320,11 @@ public sealed class FormatTests : IDisposable
     }
 
     /// <summary>Returns the data that the HTML page embeds for its first target.</summary>
-    private async Task<JsonElement> ReadPageDataAsync(string id, params string[] options)
+    private async Task<JsonElement> ReadPageDataAsync(params string[] options)
     {
         var (_, page, _) = await _shop.ScanAsync(["--format", "html", "--fixes", "none", .. options]);
-        var packed = page.Split($"""<script id="{id}" type="text/plain">""")[1].Split('<')[0];
+        var packed = page.Split("""<script id="data" type="text/plain">""")[1].Split('<')[0];
         await using var json = new ZLibStream(new MemoryStream(Convert.FromBase64String(packed)), CompressionMode.Decompress);
-        return JsonSerializer.Deserialize<JsonElement>(json)[0];
+        return JsonSerializer.Deserialize<JsonElement>(json);
     }
 }
