@@ -62,7 +62,7 @@ public sealed class RemoteLivenessCheckCodeFix() : SpofCodeFix(RuleIds.RemoteLiv
             TextEdits.InsertStatementBefore(call, statement, context.Model)
         )
         {
-            UnsafeReason = "Deploy the code before the probe, or the probe fails and all instances restart.",
+            UnsafeReason = "Release the probe with the new image. With the old one, it fails and all instances restart.",
             Caution = caution,
         };
     }
