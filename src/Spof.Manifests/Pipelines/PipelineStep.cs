@@ -38,6 +38,8 @@ internal sealed record PipelineJob(string Pipeline)
 /// <param name="Job">The job that runs the step.</param>
 internal sealed record PipelineStep(SourcePosition At, PipelineJob Job)
 {
+    private readonly ILookup<string, string>? _inputsByPlainName;
+
     /// <summary>Gets the program and its arguments, without quotes and redirections; empty for a task.</summary>
     public ImmutableArray<string> Words { get; init; } = [];
 
@@ -51,7 +53,11 @@ internal sealed record PipelineStep(SourcePosition At, PipelineJob Job)
     public string? Task { get; init; }
 
     /// <summary>Gets the inputs of a task. Names ignore case, and the items of a list are separated by line breaks.</summary>
-    public ImmutableDictionary<string, string> Inputs { get; init; } = PipelineScope.NoValues;
+    public ImmutableDictionary<string, string> Inputs
+    {
+        get;
+        init => (field, _inputsByPlainName) = (value, IndexByPlainName(value));
+    } = PipelineScope.NoValues;
 
     /// <summary>Gets the environment, pipeline and script variables that have been set. Names ignore case.</summary>
     public ImmutableDictionary<string, string> Variables { get; init; } = PipelineScope.NoValues;
@@ -68,19 +74,10 @@ internal sealed record PipelineStep(SourcePosition At, PipelineJob Job)
     /// Returns the first of the specified inputs that is not empty. Case and separators are ignored, because each shared workflow
     /// and template spells its inputs in its own way.
     /// </summary>
-    public string? FindInput(params string[] names)
-    {
-        if (Inputs.IsEmpty)
-        {
-            return null;
-        }
-
-        var inputs = Inputs
-            .Where(input => !string.IsNullOrWhiteSpace(input.Value))
-            .OrderBy(input => input.Key, StringComparer.Ordinal)
-            .ToLookup(input => NameTokenizer.ToLowerAlphanumeric(input.Key), input => input.Value.Trim());
-        return names.SelectMany(name => inputs[NameTokenizer.ToLowerAlphanumeric(name)]).FirstOrDefault();
-    }
+    public string? FindInput(params string[] names) =>
+        _inputsByPlainName is { } inputs
+            ? names.SelectMany(name => inputs[NameTokenizer.ToLowerAlphanumeric(name)]).FirstOrDefault()
+            : null;
 
     /// <summary>Returns the values of an option, written as <c>--name value</c> or <c>--name=value</c>.</summary>
     public IEnumerable<string> GetOptionValues(params string[] names)
@@ -105,4 +102,10 @@ internal sealed record PipelineStep(SourcePosition At, PipelineJob Job)
     }
 
     public string? FindOption(params string[] names) => GetOptionValues(names).LastOrDefault();
+
+    private static ILookup<string, string> IndexByPlainName(ImmutableDictionary<string, string> inputs) =>
+        inputs
+            .Where(input => !string.IsNullOrWhiteSpace(input.Value))
+            .OrderBy(input => input.Key, StringComparer.Ordinal)
+            .ToLookup(input => NameTokenizer.ToLowerAlphanumeric(input.Key), input => input.Value.Trim());
 }
