@@ -11,8 +11,6 @@ using Spof.Code.References;
 using Spof.Code.Sources;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Facts;
-using SpofAnalyzers.Rules;
 
 namespace Spof.Code;
 
@@ -163,65 +161,16 @@ internal sealed class CodeAnalysisRun
         return results;
     }
 
-    /// <summary>Runs the rules only on the projects that contain a file, and returns one of their findings; or null.</summary>
-    public async Task<(ProjectAnalysisState Project, RuleFinding Finding)?> LoadFindingAsync(
-        string ruleId,
-        SourcePosition at,
-        string? clientName
-    )
+    /// <summary>Loads the projects, so that the rules can run on those that a code fix needs.</summary>
+    public async Task<RuleFindingLocator> LoadForFixesAsync()
     {
         var order = await LoadAsync();
         MarkServerProjects(order);
         var libraryConsumers = new LibraryConsumerIndex(order, _projects);
-        foreach (var project in _projects.Values.Where(p => p.CanAnalyze && ContainsFile(p)))
-        {
-            var analyzer = project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project));
-            ImmutableArray<RuleFinding> findings = [];
-            RunProjectPhase(project.File, "running the rules on a project", token => findings = analyzer.GetRuleFindings(token));
-            if (
-                findings.FirstOrDefault(f =>
-                    f.Rule.Id == ruleId
-                    && IsAtPosition(EvidenceMapper.ToEvidence(f.Location)?.At)
-                    && (clientName is null || f.Properties.Contains(Shared.FindingKeys.ClientName, clientName))
-                ) is
-                { } finding
-            )
-            {
-                var moved = MoveToRegistration(project, analyzer.GetFacts(_parallelOptions.CancellationToken), finding);
-                return moved.Project.File.IsDecompiled ? null : moved;
-            }
-        }
-
-        return null;
-
-        // The position of a health endpoint is that of its whole call, not of the method name.
-        bool IsAtPosition(SourcePosition? position) =>
-            ruleId == Shared.RuleIds.RemoteLivenessCheck
-                ? (position?.Path, position?.Line) == (at.Path, at.Line)
-                : position == at;
-
-        bool ContainsFile(ProjectAnalysisState project) =>
-            project.Sources.HandwrittenTrees.Any(tree => tree.FilePath == at.Path)
-            || project.Configuration.Texts.Any(file => file.Path == at.Path);
-    }
-
-    /// <summary>Moves a finding about a client that a library registers into that library, where the fix belongs.</summary>
-    private (ProjectAnalysisState Project, RuleFinding Finding) MoveToRegistration(
-        ProjectAnalysisState project,
-        CompilationFacts facts,
-        RuleFinding finding
-    )
-    {
-        var registrations = facts
-            .Clients.Select(client => client.ExternalRegistration)
-            .Concat(facts.Connections.Select(connection => connection.ExternalRegistrationLocation));
-        if (finding.AdditionalLocations.FirstOrDefault(registrations.Contains) is not { SourceTree: { } tree } registration)
-        {
-            return (project, finding);
-        }
-
-        var library = _projects.Values.FirstOrDefault(p => p.Sources.HandwrittenTrees.Contains(tree));
-        return library is null ? (project, finding) : (library, finding with { Location = registration });
+        var analyzers = _projects
+            .Values.Where(project => project.CanAnalyze)
+            .ToDictionary(project => project, project => project.GetAnalyzer(_options, libraryConsumers.GetConsumers(project)));
+        return new(analyzers, (project, action) => RunProjectPhase(project, "running the rules on a project", action));
     }
 
     private async Task<ProjectDependencyOrder> LoadAsync(ProjectDiscovery discovery, IReadOnlyList<DiscoveredProject> discovered)

@@ -28,22 +28,29 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
     private ILookup<string, RenderedObject> Results =>
         field ??= later.Manifests.RenderedObjects.Except(earlier.Manifests.RenderedObjects).ToLookup(item => item.Name);
 
+    /// <summary>The components that stood for one of several equally redundant stores, of which the edit has made one differ.</summary>
+    private HashSet<string> DissolvedIds => field ??= [.. ListUndecidedStoreIds(_before).Except(ListUndecidedStoreIds(_after))];
+
+    /// <summary>The most severe finding of each kind that has become more frequent.</summary>
+    private IEnumerable<Finding> Raised =>
+        later
+            .Findings.ByKey.Where(group => CountSevere(group) > CountSevere(earlier.Findings.ByKey[group.Key]))
+            .Select(group => group.MaxBy(other => other.Level)!);
+
     /// <summary>Returns true if several edits have done no harm together.</summary>
     /// <param name="findings">The findings that the edits are meant to resolve.</param>
     /// <param name="edits">The edits. One of the code may add an unknown, because its new package is not restored.</param>
     public bool IsHarmless(IReadOnlyList<Finding> findings, List<ProposedEdit> edits) =>
         (edits.Exists(edit => edit.ChangesCode) || FindNewUnknown() is null) && FindHarm(findings) is null;
 
-    /// <summary>Returns true if the edits have changed only their own objects, and only the nodes of the findings.</summary>
+    /// <summary>Returns true if the edits have changed only their own objects.</summary>
+    /// <remarks>Code that would throw may come from any of them, so it does not count as revealed by only one.</remarks>
     public bool IsLimitedTo(IReadOnlyList<Finding> findings, List<ProposedEdit> edits) =>
-        findings
-            .Select(finding => finding.NodeId)
-            .ToHashSet()
-            .IsSupersetOf(Resolved.Select(finding => finding.NodeId).Concat(ScaledOut.Select(component => component.Id)))
-        && edits
+        edits
             .SelectMany(edit => edit.ObjectNames)
             .ToHashSet()
-            .IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key));
+            .IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key))
+        && Raised.All(other => !BreakingRuleIds.Contains(other.RuleId) || findings.All(finding => IsRevealedBy(other, finding)));
 
     /// <summary>
     /// Returns why an edit changes more than it should; null if it changes only its own objects in one environment.
@@ -98,16 +105,25 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
     /// <summary>Returns true if a finding is gone. A finding that only became uncertain or less severe is not resolved.</summary>
     public bool IsResolved(Finding finding) =>
         later.Findings.FindSame(finding) is null
-        && later.Findings.ByKey[FindingKey.From(finding)].Count() < earlier.Findings.ByKey[FindingKey.From(finding)].Count();
+        && later.Findings.ByKey[FindingKey.From(finding)].Count() < earlier.Findings.ByKey[FindingKey.From(finding)].Count()
+        && !DissolvedIds.Contains(finding.NodeId);
 
     /// <summary>Returns an input or an address that an edit of a manifest makes unreadable; null if there is none.</summary>
-    public Refusal? FindNewUnknown() =>
-        ListUnknowns(_after).Except(ListUnknowns(_before)).FirstOrDefault() is { } reason
-        && ListUnknowns(_after).Count() > ListUnknowns(_before).Count()
+    public Refusal? FindNewUnknown()
+    {
+        // The address of such a client was already unknown. It only did not matter while its possible servers were alike.
+        var undecidedIds = _before
+            .System.AnalyzedTargets.SelectMany(target => target.Dependencies)
+            .Where(dependency => dependency.Targets.Any(DissolvedIds.Contains))
+            .SelectMany(dependency => dependency.CodeDependencyIds)
+            .ToHashSet();
+        var (before, after) = (ListUnknowns(_before, undecidedIds).ToList(), ListUnknowns(_after, undecidedIds).ToList());
+        return after.Count > before.Count && after.Except(before).FirstOrDefault() is { } reason
             ? new(
                 $"The edit cannot be confirmed, because the scan would then report: {reason.TrimEnd('.')}. Make it by hand, and check the rendered result."
             )
             : null;
+    }
 
     /// <summary>Returns the harm that the edit does; null if the scan shows none.</summary>
     /// <param name="findings">The findings that the edit resolves.</param>
@@ -137,12 +153,9 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
             .. findings.Select(finding => finding.NodeId),
             .. ScaledOut.Select(component => component.Id),
         ];
-        var raised = later
-            .Findings.ByKey.Where(group => CountSevere(group) > CountSevere(earlier.Findings.ByKey[group.Key]))
-            .Select(group => group.MaxBy(other => other.Level)!)
-            .FirstOrDefault(other =>
-                !IsNextWeakness(other, changedIds) && !findings.Any(finding => IsRevealedBy(other, finding))
-            );
+        var raised = Raised.FirstOrDefault(other =>
+            !IsNextWeakness(other, changedIds) && !findings.Any(finding => IsRevealedBy(other, finding))
+        );
         return raised switch
         {
             null => null,
@@ -182,13 +195,20 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
         where component is { Kind: ComponentKind.Workload, IsExternal: false }
         select component.Name;
 
-    private static IEnumerable<string> ListUnknowns(Assessment assessment) =>
+    private static IEnumerable<string> ListUndecidedStoreIds(Assessment assessment) =>
+        from target in assessment.System.AnalyzedTargets
+        from component in target.Components
+        where component.CandidateIds is not null
+        select component.Id;
+
+    private static IEnumerable<string> ListUnknowns(Assessment assessment, HashSet<string> ignoredClientIds) =>
         assessment
             .System.Gaps.Where(gap => gap.Kind != GapKind.Note)
             .Select(gap => gap.Reason)
             .Concat(
                 assessment
                     .System.AnalyzedTargets.SelectMany(target => target.Unlinked)
+                    .Where(address => !ignoredClientIds.Overlaps(address.CodeDependencyIds ?? []))
                     .Select(address => $"{address.Describe()} is unresolved")
             );
 

@@ -9,19 +9,25 @@ internal sealed class EditedSystem
     private readonly IRescanner _scanner;
     private readonly EditableScan _scan;
     private readonly ImmutableDictionary<string, string> _textsByPath;
-    private readonly Dictionary<EditedSystem, EditProof> _proofsByEarlier = [];
+    private readonly CodeFixer _codeFixer;
+    private readonly Dictionary<EditableScan, EditProof> _proofsByEarlier = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>Creates the system as it was scanned, without edits.</summary>
     public EditedSystem(IRescanner scanner, EditableScan scan)
-        : this(scanner, scan, new(scanner.Root, scanner.IgnoredFiles), [], scan.Assessment) { }
+        : this(scanner, scan, new(scanner.Root, scanner.IgnoredFiles), [], scan.Assessment, codeFixer: null) { }
 
     private EditedSystem(
         IRescanner scanner,
         EditableScan scan,
         EditableFiles files,
         ImmutableDictionary<string, string> textsByPath,
-        Assessment unedited
-    ) => (_scanner, _scan, Files, _textsByPath, Unedited) = (scanner, scan, files, textsByPath, unedited);
+        Assessment unedited,
+        CodeFixer? codeFixer
+    )
+    {
+        (_scanner, _scan, Files, _textsByPath, Unedited) = (scanner, scan, files, textsByPath, unedited);
+        _codeFixer = codeFixer ?? new(scanner.CreateCodeReaderOptions(), ReadText);
+    }
 
     public Assessment Assessment => _scan.Assessment;
 
@@ -33,14 +39,17 @@ internal sealed class EditedSystem
     public EditSelector Selector => _scan.Selector;
 
     /// <summary>True if the scan has the edits of several fixes. <see cref="FixBatch"/> has then ruled out side effects and harm.</summary>
-    public bool IsShared { get; set; }
+    public bool IsShared => SharedEffects is not null;
+
+    /// <summary>For a shared scan, the edit that has affected each node; otherwise null.</summary>
+    public SharedEffects? SharedEffects { get; set; }
 
     /// <inheritdoc cref="FindingIndex.FindSame"/>
     public Finding? FindSame(Finding finding) => _scan.Findings.FindSame(finding);
 
     /// <summary>Compares this system with one that lacks some of its edits.</summary>
     public EditProof CompareWith(EditedSystem earlier) =>
-        _proofsByEarlier.GetValueOrDefault(earlier) ?? (_proofsByEarlier[earlier] = new(earlier._scan, _scan));
+        _proofsByEarlier.GetValueOrDefault(earlier._scan) ?? (_proofsByEarlier[earlier._scan] = new(earlier._scan, _scan));
 
     /// <summary>Returns the ways to change a workload in its manifests.</summary>
     public Task<List<ProposedEdit>> ProposeAsync(string targetId, Component component, EditKind kind) =>
@@ -64,12 +73,12 @@ internal sealed class EditedSystem
                 .SelectMany(setting => _scan.Manifests.ProposeConnectionOption(setting, option, ReadText))
             : [];
 
-    /// <summary>Returns the code fix for a finding of a code rule; null if there is none.</summary>
-    public Task<ProposedEdit?> ProposeCodeFixAsync(CodeFindingKey key, CancellationToken cancellationToken)
-    {
-        var fixer = new CodeFixer(_scanner.CreateCodeReaderOptions(), ReadText);
-        return CreateUnsavedFiles(_textsByPath).RunAsync(() => fixer.ProposeAsync(key, cancellationToken));
-    }
+    /// <inheritdoc cref="CodeFixer.ProposeAsync"/>
+    public Task<ProposedEdit?> ProposeCodeFixAsync(
+        IReadOnlyList<CodeFindingKey> keys,
+        IReadOnlyList<CodeFindingKey> earlier,
+        CancellationToken cancellationToken
+    ) => CreateUnsavedFiles(_textsByPath).RunAsync(() => _codeFixer.ProposeAsync(keys, earlier, cancellationToken));
 
     /// <summary>Scans the system with more edits, of which each applies to the result of the one before.</summary>
     /// <remarks>The code is analyzed again only if an edit changes it.</remarks>
@@ -108,7 +117,7 @@ internal sealed class EditedSystem
     )
     {
         var scan = await CreateUnsavedFiles(texts).RunAsync(() => _scanner.ScanAsync(code, includesAdvice, cancellationToken));
-        return new(_scanner, scan, Files, texts, Unedited);
+        return new(_scanner, scan, Files, texts, Unedited, code is null ? null : _codeFixer);
     }
 
     private UnsavedFiles CreateUnsavedFiles(ImmutableDictionary<string, string> texts) =>

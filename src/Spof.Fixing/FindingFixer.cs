@@ -57,37 +57,39 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             start.ProposeConnectionOptions(finding).Where(edit => options.AllowsCodeFixes || !edit.ChangesCode)
         );
 
-    /// <summary>Applies the code fix at each location of the finding. One edit can move or fix the other locations.</summary>
+    /// <summary>Applies the code fix at all locations of the finding, at once if possible.</summary>
     private async Task<FixAttempt?> FixCodeAsync()
     {
-        var progress = new FixProgress(start, []);
-        for (var remaining = start.Selector.GetCodeFindings(finding).Count(); remaining > 0; remaining--)
+        var keys = start.Selector.GetCodeFindings(finding).Select(CreateKey).ToList();
+        if (keys.Count == 0 || !options.AllowsCodeFixes)
         {
-            if (
-                progress.System.FindSame(finding) is not { } current
-                || progress.System.Selector.GetCodeFindings(current).FirstOrDefault() is not { } code
-            )
-            {
-                break;
-            }
-
-            if (
-                await ApplyCodeFixAsync(
-                    progress,
-                    new(code.RuleId, code.Evidence[0].At, code.Properties.ClientName),
-                    isLast: remaining == 1
-                )
-                is not { } next
-            )
-            {
-                return null;
-            }
-
-            progress = next;
+            return null;
         }
 
-        return progress.Steps.IsEmpty ? null : Confirm(progress);
+        var progress = await start.ProposeCodeFixAsync(keys, earlier: [], cancellationToken) is { } edit
+            ? await ApplyAsync(new(start, []), edit, isLast: true)
+            : await FixLocationsInTurnAsync(keys.Count);
+        return progress is null ? null : Confirm(progress);
     }
+
+    /// <summary>Scans after each edit, because it can move or fix the other locations.</summary>
+    private async Task<FixProgress?> FixLocationsInTurnAsync(int count)
+    {
+        FixProgress? progress = new(start, []);
+        while (
+            progress?.Steps.Length < count
+            && progress.System.FindSame(finding) is { } current
+            && progress.System.Selector.GetCodeFindings(current).FirstOrDefault() is { } code
+        )
+        {
+            progress = await ApplyCodeFixAsync(progress, CreateKey(code));
+        }
+
+        return progress;
+    }
+
+    private static CodeFindingKey CreateKey(CodeFinding code) =>
+        new(code.RuleId, code.Evidence[0].At, code.Properties.ClientName);
 
     private async Task<FixAttempt?> FixManifestsAsync()
     {
@@ -285,7 +287,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     {
         if (
             obstacle is not { RuleId: { } ruleId, Refusal.At: { } at }
-            || await system.ProposeCodeFixAsync(new(ruleId, at), cancellationToken) is not { } edit
+            || await system.ProposeCodeFixAsync([new(ruleId, at)], earlier: [], cancellationToken) is not { } edit
         )
         {
             return null;
@@ -297,9 +299,9 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         };
     }
 
-    private async Task<FixProgress?> ApplyCodeFixAsync(FixProgress progress, CodeFindingKey key, bool isLast = false) =>
-        options.AllowsCodeFixes && await progress.System.ProposeCodeFixAsync(key, cancellationToken) is { } edit
-            ? await ApplyAsync(progress, edit, isLast)
+    private async Task<FixProgress?> ApplyCodeFixAsync(FixProgress progress, CodeFindingKey key) =>
+        options.AllowsCodeFixes && await progress.System.ProposeCodeFixAsync([key], earlier: [], cancellationToken) is { } edit
+            ? await ApplyAsync(progress, edit)
             : null;
 
     private async Task<FixAttempt?> TryEachAsync(FixProgress progress, IEnumerable<ProposedEdit> alternatives)
@@ -338,8 +340,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
             return null;
         }
 
-        var canShare =
-            progress.System.IsShared || (progress.System == start && !edit.ObjectNames.IsEmpty && (isLast || !edit.ChangesCode));
+        var canShare = progress.System.IsShared || (progress.System == start && (isLast || !edit.ChangesCode));
         var next =
             canShare && SharedScan is not null
                 ? await SharedScan(progress, edit)
@@ -401,7 +402,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
         after.CompareWith(before).ScaledOut.FindAll(component => IsOwn(component.Id, after));
 
     /// <summary>Returns false for a node that the edit of another finding has changed.</summary>
-    private bool IsOwn(string nodeId, EditedSystem after) => !after.IsShared || nodeId == finding.NodeId;
+    private bool IsOwn(string nodeId, EditedSystem after) => after.SharedEffects?.IsCausedBy(nodeId, finding) ?? true;
 
     private Refusal? FindMissingConsent(FindingFix fix)
     {

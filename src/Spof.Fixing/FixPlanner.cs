@@ -1,3 +1,5 @@
+using Spof.Reporting;
+
 namespace Spof.Fixing;
 
 /// <summary>Fixes the findings of a system in memory, the most urgent first.</summary>
@@ -15,7 +17,7 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
 
     /// <summary>
     /// Returns the fixes that work alone and together. A fix can reveal the next weakness of its component,
-    /// so the findings are tried again until no more can be fixed.
+    /// so there are rounds until no more can be fixed.
     /// </summary>
     /// <param name="isSelected">Returns whether the user wants a finding to be fixed.</param>
     public async Task<FixPlan> CreatePlanAsync(Func<Finding, bool> isSelected)
@@ -23,14 +25,18 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
         var system = original;
         while (true)
         {
-            var results = await FixEachAsync(system, system.Selector.ListFindings().Where(isSelected));
+            var findings = system.Selector.ListFindings().Where(isSelected).ToList();
+            var results = await FixEachAsync(system, findings.Where(finding => FindFailureAlone(finding) is null));
             results = await RequireSuccessAloneAsync(results, system);
             if (!results.Exists(IsFixable))
             {
-                return new(original.Assessment.System, [.. _fixes, .. results]);
+                return new(original.Assessment.System, [.. _fixes, .. await ListFailuresAsync(findings, results, system)]);
             }
 
-            var edited = await ApplyAllAsync(results.FindAll(IsFixable), system);
+            var edited = await ApplyAllAsync(
+                EditSequence.PutLibrariesFirst(results.FindAll(IsFixable), fix => fix.Steps),
+                system
+            );
             system = await edited.AddAdviceAsync(cancellationToken);
         }
     }
@@ -41,9 +47,9 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
     private static List<FindingFix> SelectIndependent(List<FindingFix> fixes)
     {
         var (footprint, independent) = (new Footprint(), new List<FindingFix>());
-        foreach (var fix in fixes.Where(fix => !footprint.Overlaps(fix.Finding, fix.Steps)))
+        foreach (var fix in fixes.Where(fix => !footprint.Overlaps([fix.Finding, .. fix.Resolves], fix.Steps)))
         {
-            footprint.Add(fix.Finding, fix.Steps);
+            footprint.Add([fix.Finding, .. fix.Resolves], fix.Steps);
             independent.Add(fix);
         }
 
@@ -59,11 +65,48 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
                 ? results
                 : await FixEachAsync(original, findings.Where(finding => !_resultsOnOriginal.ContainsKey(finding)));
         alone.ForEach(fix => _resultsOnOriginal.TryAdd(original.FindSame(fix.Finding) ?? fix.Finding, fix));
-        return results.ConvertAll(fix =>
-            IsFixable(fix) && original.FindSame(fix.Finding) is { } same && !IsFixable(_resultsOnOriginal[same])
-                ? _resultsOnOriginal[same]
-                : fix
-        );
+        return results.ConvertAll(KeepFailureAlone);
+    }
+
+    private FindingFix KeepFailureAlone(FindingFix fix) => (IsFixable(fix) ? FindFailureAlone(fix.Finding) : null) ?? fix;
+
+    /// <summary>Returns why a finding has no fix without other edits; null if it has one or was not tried.</summary>
+    private FindingFix? FindFailureAlone(Finding finding) =>
+        original.FindSame(finding) is { } same && _resultsOnOriginal.TryGetValue(same, out var fix) && !IsFixable(fix)
+            ? fix with
+            {
+                Finding = finding,
+            }
+            : null;
+
+    /// <summary>Returns why the remaining findings have no fix. A reason is found again if the fixes have changed its node or files.</summary>
+    /// <param name="findings">The findings that remain.</param>
+    /// <param name="known">The results of the last round, which omit the findings that failed before.</param>
+    /// <param name="system">The system after all fixes.</param>
+    private async Task<List<FindingFix>> ListFailuresAsync(List<Finding> findings, List<FindingFix> known, EditedSystem system)
+    {
+        var results = known.ToDictionary<FindingFix, Finding>(fix => fix.Finding, ReferenceEqualityComparer.Instance);
+        var changed = _fixes.SelectMany(ListNodeAndPaths).ToHashSet();
+        var outdated = findings.Where(finding => !results.ContainsKey(finding) && IsOutdated(finding));
+        foreach (var fix in await FixEachAsync(system, outdated))
+        {
+            results[fix.Finding] = KeepFailureAlone(fix);
+        }
+
+        return findings.ConvertAll(finding => results.GetValueOrDefault(finding) ?? FindFailureAlone(finding)!);
+
+        // Findings with the same message can differ only in their fingerprints.
+        bool IsOutdated(Finding finding) =>
+            changed.Overlaps(ListNodeAndPaths(FindFailureAlone(finding)!))
+            || original.FindSame(finding)!.Fingerprint != finding.Fingerprint;
+
+        static IEnumerable<string> ListNodeAndPaths(FindingFix fix) =>
+            fix
+                .FurtherObstacles.Prepend(fix.Refusal)
+                .Select(refusal => refusal?.At?.Path)
+                .OfType<string>()
+                .Concat(fix.Changes.Select(change => change.Path))
+                .Append(fix.Finding.NodeId);
     }
 
     /// <summary>Applies fixes of which each works alone. One that depends on another is made again after it.</summary>
@@ -90,12 +133,17 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
     {
         for (var count = fixes.Count; count > 0; count /= 2)
         {
-            var (sequence, applied, postponed) = (new EditSequence(system), fixes[..1], fixes.Skip(1).ToHashSet());
-            sequence.AddFirst(fixes[0].Steps);
+            var (sequence, applied, postponed) = (
+                new EditSequence(system, cancellationToken),
+                fixes[..1],
+                fixes.Skip(1).ToHashSet()
+            );
+            sequence.Add(fixes[0].Steps);
             foreach (var fix in fixes[1..count])
             {
-                if (sequence.TryAdd(fix.Steps) is { } steps)
+                if (await sequence.RebaseAsync(fix.Steps) is { } steps && !WouldShowSecret(steps))
                 {
+                    sequence.Add(steps);
                     applied.Add(fix with { Steps = steps });
                     postponed.Remove(fix);
                 }
@@ -118,6 +166,10 @@ internal sealed class FixPlanner(EditedSystem original, FixOptions options, Canc
 
         return (system, []);
     }
+
+    /// <summary>A code fix that reuses the helper class of another can change lines that it would not change alone.</summary>
+    private bool WouldShowSecret(ImmutableArray<ProposedEdit> steps) =>
+        options.IsForPatch && EditSequence.IsBulk(steps) && GitPatch.FindSecret(steps[0].Changes) is not null;
 
     private Task<List<FindingFix>> FixEachAsync(EditedSystem system, IEnumerable<Finding> findings) =>
         new FixBatch(system, options, cancellationToken).FixEachAsync(findings);

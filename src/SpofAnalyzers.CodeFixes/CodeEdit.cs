@@ -82,6 +82,9 @@ internal abstract record SourceChange
 /// <summary>Replaces text in an existing file.</summary>
 internal sealed record Replacement(SyntaxTree Tree, TextChange Change) : SourceChange
 {
+    /// <summary>True if it adds a using directive, which several edits may need.</summary>
+    public bool IsImport { get; init; }
+
     public bool InsertsLines => Change.Span.IsEmpty && Change.NewText!.Contains('\n');
 }
 

@@ -70,7 +70,7 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
     private protected abstract ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context);
 
     /// <summary>Returns null for an edit that changes nothing or a generated file, and a refusal for one that adds a compiler error.</summary>
-    private static async Task<CodeEdit?> CheckAsync(CodeEdit? edit, FixContext context)
+    internal static async Task<CodeEdit?> CheckAsync(CodeEdit? edit, FixContext context)
     {
         if (edit is not { Changes.Count: > 0 })
         {

@@ -30,6 +30,7 @@ public sealed class CompilationCache
     internal bool IsEnabled => _entries is not null;
 
     /// <summary>Creates a cache that also finds the values of this one, but neither adds to them nor removes them.</summary>
+    /// <remarks>It is meant for a few related scans, so it keeps the results of them all, but only the sources of the last.</remarks>
     public CompilationCache CreateChild() => new(entries: new(), parent: this);
 
     /// <summary>Returns the value of type <typeparamref name="T"/> for the inputs, and creates it if there is none.</summary>
@@ -53,12 +54,17 @@ public sealed class CompilationCache
     /// <summary>Starts a scan, and returns the number to pass to <see cref="RemoveUnusedSince"/> when it is complete.</summary>
     internal int StartScan() => Interlocked.Increment(ref _currentScan);
 
-    /// <summary>Removes the values that neither the given scan nor a later one has used.</summary>
+    /// <summary>Removes the values that neither the given scan nor a later one has used, unless this cache is a child.</summary>
     internal void RemoveUnusedSince(int scan)
     {
-        foreach (var unused in _entries?.Where(pair => pair.Value.LastScan < scan) ?? [])
+        if (_entries is null || _parent is not null)
         {
-            _entries!.TryRemove(unused);
+            return;
+        }
+
+        foreach (var unused in _entries.Where(pair => pair.Value.LastScan < scan))
+        {
+            _entries.TryRemove(unused);
         }
     }
 

@@ -11,6 +11,12 @@ internal sealed record CodeFixEntry(SpofCodeFix Provider)
     /// <summary>The lowest package versions that work with the edit. A scan may bind to a newer one than the project uses.</summary>
     public (string Id, NuGetVersion Version)[] MinVersions { get; init; } = [];
 
+    /// <summary>
+    /// True if its edits change only one client, so that they can be made together with those for other clients. An edit that
+    /// registers a service must see those of the earlier edits.
+    /// </summary>
+    public bool IsBulk { get; init; }
+
     /// <summary>Returns the advice to update a reference that is too old; null if there is none.</summary>
     public string? FindRequiredUpdate(IEnumerable<PackageReference> packages) =>
         (
@@ -29,12 +35,12 @@ internal static class CodeFixCatalog
 {
     public static ImmutableArray<CodeFixEntry> Entries { get; } =
     [
-        new(new HardCodedEndpointCodeFix()),
-        new(new DatabaseWithoutRetryCodeFix()),
-        new(new TransactionOutsideRetryCodeFix()),
-        new(new RedisBlocksStartupCodeFix()) { MinVersions = [("StackExchange.Redis", new(2, 5, 61))] },
-        new(new UnprotectedClientCodeFix()) { MinVersions = [(Package.HttpResilience.Id, new(9, 2, 0))] },
-        new(new StaleDnsCodeFix()),
+        new(new HardCodedEndpointCodeFix()) { IsBulk = true },
+        new(new DatabaseWithoutRetryCodeFix()) { IsBulk = true },
+        new(new TransactionOutsideRetryCodeFix()) { IsBulk = true },
+        new(new RedisBlocksStartupCodeFix()) { IsBulk = true, MinVersions = [("StackExchange.Redis", new(2, 5, 61))] },
+        new(new UnprotectedClientCodeFix()) { IsBulk = true, MinVersions = [(Package.HttpResilience.Id, new(9, 2, 0))] },
+        new(new StaleDnsCodeFix()) { IsBulk = true },
         new(new CriticalStateCodeFix()),
         new(new InMemorySessionCodeFix()),
         new(new LocalDataProtectionKeysCodeFix()),

@@ -10,9 +10,9 @@ using SpofAnalyzers.Rules;
 namespace Spof.Fixing.Code;
 
 /// <summary>Presents the scanned projects to a code fix, as an IDE would.</summary>
-internal sealed partial class CodeFixWorkspace : IDisposable
+internal sealed partial class CodeFixWorkspace
 {
-    private readonly AdhocWorkspace _workspace = new(CodeFixHost.Services);
+    private readonly Solution _solution;
     private readonly Dictionary<Compilation, ProjectId> _projectIds;
     private readonly ScanRoot _root;
     private readonly Func<string, string?> _readText;
@@ -21,27 +21,27 @@ internal sealed partial class CodeFixWorkspace : IDisposable
     public CodeFixWorkspace(IEnumerable<ProjectAnalysisState> projects, ScanRoot root, Func<string, string?> readText)
     {
         var editable = projects
-            .Where(project => project is { CanAnalyze: true, File.IsDecompiled: false, Compilation.SyntaxTrees.IsEmpty: false })
+            .Where(project => project is { File.IsDecompiled: false, Compilation.SyntaxTrees.IsEmpty: false })
             .DistinctBy(project => project.Compilation)
             .ToList();
         _root = root;
         _readText = readText;
         _projectIds = editable.ToDictionary(Compilation (project) => project.Compilation!, _ => ProjectId.CreateNewId());
-        _workspace.AddSolution(
+        _solution = new AdhocWorkspace(CodeFixHost.Services).AddSolution(
             SolutionInfo.Create(SolutionId.CreateNewId(), VersionStamp.Default, projects: editable.Select(CreateProject))
         );
     }
 
-    /// <summary>Returns the edit for a finding of a project, and the texts that it changes; null if there is none.</summary>
-    public async Task<(CodeEdit Edit, List<FileChange> Texts)?> FindEditAsync(
+    /// <summary>Returns the edit for a finding of a project, which may rely on planned changes; null if none fits these.</summary>
+    public async Task<CodeEdit?> FindEditAsync(
         SpofCodeFix provider,
         ProjectAnalysisState state,
         RuleFinding finding,
+        IReadOnlyList<SourceChange> planned,
         CancellationToken cancellationToken
     )
     {
-        var solution = _workspace.CurrentSolution;
-        var project = solution.GetProject(_projectIds.GetValueOrDefault(state.Compilation!));
+        var project = _solution.GetProject(_projectIds.GetValueOrDefault(state.Compilation!));
         if (project?.Documents.FirstOrDefault(file => file.FilePath == finding.Location.SourceTree?.FilePath) is not { } document)
         {
             return null;
@@ -50,19 +50,21 @@ internal sealed partial class CodeFixWorkspace : IDisposable
         // The workspace parses the text again, so the location must move to its tree.
         var tree = await document.GetSyntaxTreeAsync(cancellationToken);
         var diagnostic = Diagnostic.Create(finding.Rule, tree!.GetLocation(finding.Location.SourceSpan), finding.Properties);
-        if (await provider.FindEditAsync(await FixContext.CreateAsync(document, diagnostic, cancellationToken)) is not { } edit)
-        {
-            return null;
-        }
+        var context = await FixContext.CreateAsync(document, diagnostic, cancellationToken) with { PlannedChanges = planned };
+        return await provider.FindEditAsync(context) is { } edit && await FitsPlannedChangesAsync(edit, context) ? edit : null;
+    }
 
-        var changed = SourceChange.Apply(solution, edit.Changes);
+    /// <summary>Returns the analyzed texts before and after changes that do not conflict.</summary>
+    public async Task<List<FileChange>> ListTextsAsync(IEnumerable<SourceChange> planned, CancellationToken cancellationToken)
+    {
+        var changed = SourceChange.Apply(_solution, planned);
         var texts = new List<FileChange>();
-        foreach (var changes in changed.GetChanges(solution).GetProjectChanges())
+        foreach (var changes in changed.GetChanges(_solution).GetProjectChanges())
         {
             var documents = changes.GetChangedDocuments().Concat(changes.GetChangedAdditionalDocuments());
             foreach (var id in documents.Concat(changes.GetAddedDocuments()))
             {
-                var original = solution.GetDocument(id) ?? solution.GetAdditionalDocument(id);
+                var original = _solution.GetDocument(id) ?? _solution.GetAdditionalDocument(id);
                 var before = original is null ? "" : $"{await original.GetTextAsync(cancellationToken)}";
                 var after = changed.GetDocument(id) ?? changed.GetAdditionalDocument(id)!;
                 texts.Add(
@@ -74,10 +76,34 @@ internal sealed partial class CodeFixWorkspace : IDisposable
             }
         }
 
-        return (edit, [.. texts.DistinctBy(text => text.Path)]);
+        return [.. texts.DistinctBy(text => text.Path)];
     }
 
-    public void Dispose() => _workspace.Dispose();
+    /// <summary>Returns false if an edit touches the same code as a planned change, or if they do not compile together.</summary>
+    private static async Task<bool> FitsPlannedChangesAsync(CodeEdit edit, FixContext context)
+    {
+        var own = edit.Changes.OfType<Replacement>().ToList();
+        var neighbors = context
+            .PlannedChanges.OfType<Replacement>()
+            .Where(other => own.Exists(change => change.Tree == other.Tree))
+            .ToList();
+        if (neighbors.Count == 0)
+        {
+            return true;
+        }
+
+        var together = edit with { Changes = [.. neighbors, .. edit.Changes], UsesMissingCode = true };
+        return !own.Exists(change => neighbors.Exists(other => change.ConflictsWith(other) || IsForSameCode(change, other)))
+            && await SpofCodeFix.CheckAsync(together, context) is { Refusal: null };
+
+        // Two findings can be about one client, which must not get two handlers.
+        static bool IsForSameCode(Replacement first, Replacement second) =>
+            first != second
+            && first.Tree == second.Tree
+            && !first.IsImport
+            && !second.IsImport
+            && first.Change.Span.IntersectsWith(second.Change.Span);
+    }
 
     private ProjectInfo CreateProject(ProjectAnalysisState state)
     {

@@ -5,52 +5,129 @@ using SpofAnalyzers.CodeFixes;
 
 namespace Spof.Fixing.Code;
 
-/// <summary>Runs the code fixes of the analyzer package on scanned projects. It writes no files.</summary>
+/// <summary>Runs the code fixes of the analyzer package on one version of the projects, which it loads once. It writes no files.</summary>
 /// <param name="options">The options of the scan. Its <see cref="CodeReaderOptions.Compilations"/> avoids repeated work.</param>
 /// <param name="readText">Returns the text of a file by its path relative to the scanned folder, or null.</param>
 internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?> readText)
 {
     private readonly ScanRoot _root = new(options.RootPath, options.FolderPath);
+    private readonly Dictionary<(CodeFindingKey Key, Proposal? Earlier), Proposal?> _proposals = [];
+    private RuleFindingLocator? _locator;
+    private CodeFixWorkspace? _workspace;
 
     /// <summary>Returns true if a rule has a code fix.</summary>
     public static bool HasFix(string? ruleId) => CodeFixCatalog.Find(ruleId) is not null;
 
-    /// <summary>Returns the edit that fixes a finding, with the package reference that it needs; null if there is none.</summary>
-    public async Task<ProposedEdit?> ProposeAsync(CodeFindingKey key, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns the edit that fixes some findings, with the package references that it needs. Returns null if there is none, or if
+    /// their edits cannot be combined.
+    /// </summary>
+    /// <param name="keys">The findings.</param>
+    /// <param name="earlier">The findings whose edits come first. The new edit reuses their helper classes.</param>
+    /// <param name="cancellationToken">Cancels the code fixes.</param>
+    public async Task<ProposedEdit?> ProposeAsync(
+        IReadOnlyList<CodeFindingKey> keys,
+        IReadOnlyList<CodeFindingKey> earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var proposals = new List<Proposal>();
+        foreach (var key in earlier.Concat(keys))
+        {
+            var last = proposals.LastOrDefault();
+            if (!_proposals.TryGetValue((key, last), out var next))
+            {
+                next = _proposals[(key, last)] = await CreateProposalAsync(key, last, cancellationToken);
+            }
+
+            if (next is null)
+            {
+                return null;
+            }
+
+            proposals.Add(next);
+        }
+
+        return Combine(proposals[earlier.Count..].ConvertAll(proposal => proposal.Edit));
+    }
+
+    /// <summary>Returns consecutive edits as one; null if one description does not fit them all.</summary>
+    private static ProposedEdit? Combine(List<ProposedEdit> edits)
+    {
+        if (edits is [var only])
+        {
+            return only;
+        }
+
+        var areAlike = edits.DistinctBy(edit => (edit.Summary, edit.Caution, edit.UnsafeReason)).Count() == 1;
+        return areAlike && edits.TrueForAll(edit => !edit.BulkFixOf.IsEmpty)
+            ? edits[0] with
+            {
+                Changes = FileChange.Combine(edits.SelectMany(edit => edit.Changes)),
+                ObjectNames = [.. edits.SelectMany(edit => edit.ObjectNames).Distinct()],
+                BulkFixOf = [.. edits.SelectMany(edit => edit.BulkFixOf)],
+            }
+            : null;
+    }
+
+    private async Task<Proposal?> CreateProposalAsync(CodeFindingKey key, Proposal? earlier, CancellationToken cancellationToken)
     {
         if (CodeFixCatalog.Find(key.RuleId) is not { } entry)
         {
             return null;
         }
 
-        var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
-        if (await run.LoadFindingAsync(key.RuleId, key.At, key.ClientName) is not var (project, finding))
+        _locator ??= await new CodeAnalysisRun(_root, options, progress: null, cancellationToken).LoadForFixesAsync();
+        if (_locator.Find(key, cancellationToken) is not var (project, finding))
         {
             return null;
         }
 
         if (entry.FindRequiredUpdate(project.File.Packages) is { } update)
         {
-            return ProposedEdit.Refuse(update, key.At);
+            return new(ProposedEdit.Refuse(update, key.At));
         }
 
-        using var workspace = new CodeFixWorkspace(run.Projects, _root, readText);
-        if (await workspace.FindEditAsync(entry.Provider, project, finding, cancellationToken) is not var (edit, texts))
+        _workspace ??= new(_locator.Projects, _root, readText);
+        var planned = earlier?.Changes ?? [];
+        var edit = await _workspace.FindEditAsync(entry.Provider, project, finding, planned, cancellationToken);
+        if (edit is null)
         {
             return null;
         }
 
-        return edit.Refusal is null ? Convert(edit, texts, run.Projects) : ProposedEdit.Refuse(edit.Refusal, key.At);
+        if (edit.Refusal is not null)
+        {
+            return new(ProposedEdit.Refuse(edit.Refusal, key.At));
+        }
+
+        List<SourceChange> changes = [.. planned, .. edit.Changes];
+        var analyzed = await _workspace.ListTextsAsync(changes, cancellationToken);
+        var files = analyzed.Select(text => text.IsNewFile ? text : ReadChange(text)).OfType<FileChange>().ToList();
+        var ownFiles = Subtract(files, earlier?.Files ?? []);
+        return files.Count < analyzed.Count || ownFiles.Count == 0
+            ? null
+            : new(Describe(edit, ownFiles, _locator.Projects) with { BulkFixOf = entry.IsBulk ? [key] : [] })
+            {
+                Changes = changes,
+                Files = files,
+            };
     }
 
-    private ProposedEdit? Convert(CodeEdit edit, List<FileChange> texts, IEnumerable<ProjectAnalysisState> projects)
-    {
-        var changes = texts.ConvertAll(text => text.IsNewFile ? text : ReadChange(text));
-        if (changes.Contains(null))
-        {
-            return null;
-        }
+    /// <summary>Returns the changes that lead from the result of earlier changes to that of all changes.</summary>
+    private static List<FileChange> Subtract(List<FileChange> all, List<FileChange> earlier) =>
+        [
+            .. all.LeftJoin(
+                    earlier,
+                    file => file.Path,
+                    file => file.Path,
+                    (file, previous) => previous is null ? file : new(file.Path, previous.After, file.After)
+                )
+                .Where(file => file.Before != file.After),
+        ];
 
+    private ProposedEdit Describe(CodeEdit edit, List<FileChange> texts, IEnumerable<ProjectAnalysisState> projects)
+    {
         var edited = projects
             .Where(project =>
                 texts.Exists(text =>
@@ -68,7 +145,7 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
         var affected = projects.Where(project => edited.Exists(other => other == project || References(project, other)));
         return new(Phrases.Uncapitalize(edit.Title))
         {
-            Changes = [.. changes!],
+            Changes = [.. texts],
             ObjectNames = [.. affected.Select(project => project.File.Path)],
             ChangesCode = true,
             Caution = edit.Caution,
@@ -84,4 +161,14 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
     /// <summary>Returns null if the analyzed text differs from the file because it was generated, as it is for a Razor file.</summary>
     private FileChange? ReadChange(FileChange analyzed) =>
         FileChange.Create(analyzed.Path, readText(analyzed.Path), text => text == analyzed.Before ? analyzed.After : null);
+
+    /// <summary>An edit, and what it changes together with those before it.</summary>
+    private sealed class Proposal(ProposedEdit edit)
+    {
+        public ProposedEdit Edit => edit;
+
+        public List<SourceChange> Changes { get; init; } = [];
+
+        public List<FileChange> Files { get; init; } = [];
+    }
 }

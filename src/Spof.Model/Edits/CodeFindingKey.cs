@@ -1,7 +1,7 @@
-namespace Spof.Fixing.Code;
+namespace Spof.Model;
 
 /// <summary>Identifies a finding of a code rule.</summary>
 /// <param name="RuleId">The code rule.</param>
 /// <param name="At">The location.</param>
 /// <param name="ClientName">Selects among the clients that one call of a library registers; null for any.</param>
-internal sealed record CodeFindingKey(string RuleId, SourcePosition At, string? ClientName = null);
+public sealed record CodeFindingKey(string RuleId, SourcePosition At, string? ClientName = null);

@@ -93,6 +93,9 @@ public sealed record ProposedEdit(string Summary)
     /// <summary>True if the edit changes an input of the C# analysis.</summary>
     public bool ChangesCode { get; init; }
 
+    /// <summary>The findings for which code fixes made the edit, if it can be combined with other such edits; otherwise empty.</summary>
+    public ImmutableArray<CodeFindingKey> BulkFixOf { get; init; } = [];
+
     /// <summary>The cost or risk to know about, in sentences; null if there is none.</summary>
     public string? Caution { get; init; }
 

@@ -120,9 +120,14 @@ internal static class TextEdits
         {
             var line = $"using {name};";
             var next = usings.Find(other => string.CompareOrdinal(GetImportOrder($"{other}"), GetImportOrder(line)) > 0);
-            yield return next is not null ? InsertLinesBefore(next, line)
-            : usings.Count > 0 ? InsertLinesAfter(usings[usings.Count - 1], line)
-            : Insert(node.SyntaxTree, root.Usings.LastOrDefault()?.FullSpan.End ?? FindEndOfHeader(root), line + "\n");
+            var insertion =
+                next is not null ? InsertLinesBefore(next, line)
+                : usings.Count > 0 ? InsertLinesAfter(usings[usings.Count - 1], line)
+                : Insert(node.SyntaxTree, root.Usings.LastOrDefault()?.FullSpan.End ?? FindEndOfHeader(root), line + "\n");
+            yield return insertion with
+            {
+                IsImport = true,
+            };
         }
     }
 

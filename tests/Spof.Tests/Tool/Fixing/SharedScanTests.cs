@@ -10,7 +10,20 @@ namespace Spof.Tool.Tests.Fixing;
 /// <summary>Tests that edits which share a scan get the results that they would get alone.</summary>
 public sealed class SharedScanTests
 {
-    private static readonly FixOptions Options = new() { AllowsUnsafe = true };
+    private const string Properties =
+        "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
+
+    private const string SharedStandby = """
+        resource "aws_db_instance" "db" {
+          for_each   = toset(["orders", "users", "mail"])
+          identifier = each.key
+          engine     = "postgres"
+          multi_az   = false
+        }
+
+        """;
+
+    private static readonly FixOptions Options = new() { AllowsUnsafe = true, AllowsUnsafeNotes = true };
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -52,32 +65,153 @@ public sealed class SharedScanTests
         );
     }
 
-    [Fact]
-    public async Task A_program_uses_the_package_and_the_helper_that_the_fix_of_its_library_adds()
+    [Theory]
+    [InlineData("api.exchangerate.host", "api.taxjar.com")]
+    [InlineData("api.taxjar.com", "api.exchangerate.host")]
+    public async Task A_program_uses_the_package_and_the_helper_that_the_fix_of_its_library_adds(
+        string libraryHost,
+        string ownHost
+    )
     {
-        const string Properties =
-            "<PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup>";
         using var folder = new FixFolder(
             ("Rates/Rates.csproj", $"<Project Sdk='Microsoft.NET.Sdk'>{Properties}</Project>"),
-            ("Rates/Clients/Rates.cs", CreateClient("Rates", "api.exchangerate.host")),
+            ("Rates/Clients/Rates.cs", CreateClient("Rates", libraryHost)),
             (
                 "Web/Web.csproj",
                 $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}<ItemGroup><ProjectReference Include='../Rates/Rates.csproj' /></ItemGroup></Project>"
             ),
-            ("Web/Taxes/Taxes.cs", CreateClient("Taxes", "api.taxjar.com")),
-            (
-                "Web/Program.cs",
-                "var app = WebApplication.Create(args);\napp.MapGet(\"/rates\", () => Rates.Client.GetAsync());\napp.MapGet(\"/taxes\", () => Taxes.Client.GetAsync());\napp.Run();\n"
-            )
+            ("Web/Taxes/Taxes.cs", CreateClient("Taxes", ownHost)),
+            ("Web/Program.cs", CreateProgram(["Taxes", "Rates"]))
         );
 
         await folder.WriteAsync("SPOF3001", "--unsafe");
 
         Assert.Equal(["Rates/Clients/Rates.cs", "Rates/Rates.csproj", "Web/Taxes/Taxes.cs"], folder.ChangedPaths);
         Assert.Single(Directory.GetFiles(folder.Root, "HttpRetries*.cs", SearchOption.AllDirectories));
+    }
 
-        static string CreateClient(string name, string host) =>
-            $"namespace {name};\npublic static class Client\n{{\n    private static readonly HttpClient Http = new HttpClient();\n    public static Task<string> GetAsync() => Http.GetStringAsync(\"https://{host}/v1\");\n}}\n";
+    [Theory]
+    [InlineData(2)]
+    [InlineData(6)]
+    public async Task Code_fixes_in_one_project_share_a_scan_and_a_helper(int count)
+    {
+        string[] names = [.. Enumerable.Range(0, count).Select(index => $"Vendor{index}")];
+        using var folder = CreateWebProject(names);
+
+        var (fixes, scanCount) = await CompareWithFixesAloneAsync(folder, finding => finding.RuleId == "SPOF3001");
+        await folder.WriteAsync("SPOF3001", "--unsafe");
+
+        Assert.Equal((count, 1), (fixes.Count(fix => fix.Changes.Any(change => change.IsNewFile)), scanCount));
+        Assert.Equal(count + 1, folder.ChangedPaths.Length);
+        Assert.Single(Directory.GetFiles(folder.Root, "HttpRetries*.cs", SearchOption.AllDirectories));
+        Assert.Equal(1, folder.Read("Web/Web.csproj").AsSpan().Count("<PackageReference"));
+    }
+
+    [Fact]
+    public async Task A_patch_does_not_show_a_secret_next_to_the_import_of_a_shared_helper()
+    {
+        const string Secret = "static class Keys { public const string Db = \"Host=db;Password=not-a-real-password\"; }\n";
+        using var folder = CreateWebProject(["Rates", "Taxes"]);
+        foreach (var name in (string[])["Rates", "Taxes"])
+        {
+            var path = $"Web/{name}/Client.cs";
+            folder.Add(path, folder.Read(path).Replace($"namespace {name};", $"namespace {name}; {Secret}"));
+        }
+
+        var patch = await folder.RunAsync("fix", "SPOF3001", "--unsafe", "--format", "diff");
+
+        Assert.Contains("HttpRetries.Wrap", patch);
+        Assert.DoesNotContain("not-a-real-password", patch);
+    }
+
+    [Fact]
+    public async Task All_registrations_of_a_context_are_confirmed_by_one_scan()
+    {
+        const string Package = "<PackageReference Include='Microsoft.EntityFrameworkCore.SqlServer' Version='10.0.0' />";
+        using var folder = new FixFolder(
+            ("Web/Web.csproj", $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}<ItemGroup>{Package}</ItemGroup></Project>"),
+            (
+                "Web/Program.cs",
+                """
+                using Microsoft.EntityFrameworkCore;
+
+                var builder = WebApplication.CreateBuilder(args);
+                var connection = builder.Configuration.GetConnectionString("Shop");
+                builder.Services.AddDbContext<Shop>(options => options.UseSqlServer(connection));
+                builder.Services.AddDbContextFactory<Shop>(options => options.UseSqlServer(connection));
+                var app = builder.Build();
+                app.MapPost("/", (Shop shop) => shop.SaveChangesAsync());
+                app.Run();
+
+                class Shop(DbContextOptions<Shop> options) : DbContext(options);
+                """
+            )
+        );
+
+        var (fixes, scanCount) = await CompareWithFixesAloneAsync(folder, finding => finding.RuleId == "SPOF2003");
+        await folder.WriteAsync("SPOF2003");
+
+        Assert.Equal((1, 1), (fixes.Count, scanCount));
+        Assert.Equal(2, folder.Read("Web/Program.cs").AsSpan().Count("new SqlRetryInterceptor()"));
+    }
+
+    [Fact]
+    public async Task A_client_that_calls_two_servers_gets_one_handler()
+    {
+        using var folder = new FixFolder(
+            ("Web/Web.csproj", $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}</Project>"),
+            (
+                "Web/Program.cs",
+                """
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddHttpClient("shared");
+                var app = builder.Build();
+                app.MapGet("/rates", (Rates rates) => rates.GetAsync());
+                app.MapPost("/taxes", (Taxes taxes) => taxes.PostAsync());
+                app.Run();
+
+                class Rates(IHttpClientFactory clients)
+                {
+                    public Task GetAsync() => clients.CreateClient("shared").GetAsync("https://api.exchangerate.host/v1");
+                }
+
+                class Taxes(IHttpClientFactory clients)
+                {
+                    public Task PostAsync() => clients.CreateClient("shared").PostAsync("https://api.taxjar.com/v2", null);
+                }
+                """
+            )
+        );
+
+        await CompareWithFixesAloneAsync(folder, finding => finding.RuleId == "SPOF3001");
+        await folder.WriteAsync("SPOF3001", "--unsafe");
+
+        Assert.Equal(1, folder.Read("Web/Program.cs").AsSpan().Count("AddHttpRetries"));
+    }
+
+    [Fact]
+    public async Task Findings_with_the_same_edit_share_its_scan_even_if_it_is_refused()
+    {
+        using var folder = new FixFolder(("main.tf", SharedStandby));
+
+        var (fixes, scanCount) = await CompareWithFixesAloneAsync(folder);
+
+        Assert.Equal((3, 1), (fixes.Count(fix => fix.Status == FixStatus.Blocked), scanCount));
+    }
+
+    [Fact]
+    public async Task A_refused_edit_is_not_scanned_again_after_fixes_in_other_files()
+    {
+        const string Other =
+            "resource \"aws_db_instance\" \"other\" {\n  identifier = \"other\"\n  engine = \"postgres\"\n  multi_az = false\n}\n";
+        using var alone = new FixFolder(("other.tf", Other));
+        using var both = new FixFolder(("other.tf", Other), ("main.tf", SharedStandby));
+
+        var (_, scansForFix) = await CreatePlanAsync(alone);
+        var (plan, scanCount) = await CreatePlanAsync(both);
+
+        Assert.Equal(["other.tf"], plan.Changes.Select(change => change.Path));
+        Assert.Equal((3, scansForFix + 1), (plan.GetFixes(FixStatus.Blocked).Count(), scanCount));
     }
 
     [Theory]
@@ -106,7 +240,31 @@ public sealed class SharedScanTests
         string? expected
     ) => Assert.Equal(expected, Spof.Reporting.TextHunk.Rebase(new("file", "a\nb\nc\nd\n", edited), other)?.After);
 
-    private static async Task<(List<FindingFix> Fixes, int ScanCount)> CompareWithFixesAloneAsync(FixFolder folder)
+    private static string CreateClient(string name, string host) =>
+        $"namespace {name};\npublic static class {name}Client\n{{\n    private static readonly HttpClient Http = new HttpClient();\n    public static Task<string> GetAsync() => Http.GetStringAsync(\"https://{host}/v1\");\n}}\n";
+
+    private static string CreateProgram(string[] clients) =>
+        "var app = WebApplication.Create(args);\n"
+        + string.Concat(clients.Select(name => $"app.MapGet(\"/{name}\", () => {name}.{name}Client.GetAsync());\n"))
+        + "app.Run();\n";
+
+    private static FixFolder CreateWebProject(string[] clients) =>
+        new([
+            ("Web/Web.csproj", $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}</Project>"),
+            ("Web/Program.cs", CreateProgram(clients)),
+            .. clients.Select(name => ($"Web/{name}/Client.cs", CreateClient(name, $"api.{name.ToLowerInvariant()}.com"))),
+        ]);
+
+    private static bool IsWarningOrError(Finding finding) => finding.Level >= FindingLevel.Warning;
+
+    private static async Task<(FixPlan Plan, int ScanCount)> CreatePlanAsync(FixFolder folder)
+    {
+        var (system, scanner) = await ScanAsync(folder);
+        var plan = await new FixPlanner(system, Options, Cancellation).CreatePlanAsync(IsWarningOrError);
+        return (plan, scanner.Count);
+    }
+
+    private static async Task<(EditedSystem System, CountingScanner Scanner)> ScanAsync(FixFolder folder)
     {
         var request = new ScanRequest
         {
@@ -120,7 +278,16 @@ public sealed class SharedScanTests
             scanner,
             await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, Cancellation)
         );
-        var findings = system.Selector.ListFindings().Where(finding => finding.Level >= FindingLevel.Warning).ToList();
+        return (system, scanner);
+    }
+
+    private static async Task<(List<FindingFix> Fixes, int ScanCount)> CompareWithFixesAloneAsync(
+        FixFolder folder,
+        Func<Finding, bool>? isSelected = null
+    )
+    {
+        var (system, scanner) = await ScanAsync(folder);
+        var findings = system.Selector.ListFindings().Where(isSelected ?? IsWarningOrError).ToList();
 
         var fixes = await new FixBatch(system, Options, Cancellation).FixEachAsync(findings);
         var scanCount = scanner.Count;

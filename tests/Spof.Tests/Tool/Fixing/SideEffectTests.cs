@@ -27,6 +27,50 @@ public sealed class SideEffectTests
     }
 
     [Fact]
+    public async Task Stores_of_which_a_program_uses_an_unknown_one_can_be_fixed_and_resolve_only_their_own_findings()
+    {
+        const string Database = """
+            resource "aws_db_instance" "NAME" {
+              identifier = "NAME"
+              engine     = "postgres"
+              multi_az   = false
+            }
+
+            """;
+        const string Web = """
+            resource "aws_apprunner_service" "web" {
+              service_name = "web"
+            }
+
+            """;
+        using var folder = new FixFolder(
+            ("main.tf", Web + Database.Replace("NAME", "orders") + Database.Replace("NAME", "users")),
+            (
+                "Web/Web.csproj",
+                Commands.ShopFixture.WebProject.Replace(
+                    "</Project>",
+                    "<ItemGroup><PackageReference Include='Npgsql' Version='10.0.0' /></ItemGroup></Project>"
+                )
+            ),
+            (
+                "Web/Program.cs",
+                """
+                var app = Microsoft.AspNetCore.Builder.WebApplication.Create(args);
+                app.MapGet("/", () => new Npgsql.NpgsqlConnection(app.Configuration["Db"]).Open());
+                app.Run();
+                """
+            )
+        );
+        Assert.Contains("(orders or users)", await folder.RunAsync("scan"));
+
+        var output = await folder.RunAsync("fix", "orders", "--write");
+
+        Assert.Equal(1, folder.Read("main.tf").AsSpan().Count("multi_az   = true"));
+        Assert.Contains("resolves SPOF7001, SPOF6002", output);
+        Assert.DoesNotContain("orders or users", output);
+    }
+
+    [Fact]
     public async Task A_value_with_a_YAML_anchor_is_not_changed()
     {
         var deployment = Deployment.Replace("replicas: 1 # enough so far", "replicas: &one 1\n  revisionHistoryLimit: *one");
