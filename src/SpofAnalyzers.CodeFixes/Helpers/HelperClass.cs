@@ -39,4 +39,5 @@ internal sealed record HelperClass(string Name, string Template, string[] Usings
 /// <param name="Namespace">Its namespace; empty for the global one.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Declaration">Its source text.</param>
-internal sealed record DeclaredHelper(string Assembly, string Namespace, string Name, string Declaration);
+/// <param name="IsPublic">True if the projects that reference its project can use it.</param>
+internal sealed record DeclaredHelper(string Assembly, string Namespace, string Name, string Declaration, bool IsPublic);

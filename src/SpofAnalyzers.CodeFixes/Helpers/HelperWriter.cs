@@ -19,13 +19,16 @@ internal sealed class HelperWriter(FixContext context)
     public string Use(HelperClass helper, string member, SyntaxNode node)
     {
         var model = context.GetModel(node);
-        var visible = model.Compilation.ReferencedAssemblyNames.Select(name => name.Name).Append(model.Compilation.AssemblyName);
+        var referenced = model.Compilation.ReferencedAssemblyNames.Select(name => name.Name);
         var namesakes = FindNamesakes(helper).ToList();
-        var declared = namesakes.Find(other => visible.Contains(other.Assembly) && other.Declaration.Contains(member))
+        var declared = namesakes.Find(other => IsInReach(other) && other.Declaration.Contains(member))
             ?? Declare(helper, CodeSnippets.NumberNames(helper.Name).Except(namesakes.Select(other => other.Name)).First(), node);
         _usesMissingCode |= context.PlannedChanges.Any(change => change.Helper == declared);
         Import(node, declared.Namespace);
         return declared.Name;
+
+        bool IsInReach(DeclaredHelper other) =>
+            other.Assembly == model.Compilation.AssemblyName || (other.IsPublic && referenced.Contains(other.Assembly));
     }
 
     /// <summary>Makes the file of a node import namespaces.</summary>
@@ -63,7 +66,8 @@ internal sealed class HelperWriter(FixContext context)
                 project.AssemblyName!,
                 scope,
                 type.Name,
-                $"{type.DeclaringSyntaxReferences[0].GetSyntax()}"
+                $"{type.DeclaringSyntaxReferences[0].GetSyntax()}",
+                type.DeclaredAccessibility == Accessibility.Public
             );
         var application = context.Application.Sources.AnalyzedCompilations.Select(project => project.AssemblyName);
         var planned = context.PlannedChanges.Concat(_additions).Select(change => change.Helper).OfType<DeclaredHelper>();
@@ -94,7 +98,7 @@ internal sealed class HelperWriter(FixContext context)
         );
         var scope = node.FirstAncestorOrSelf<BaseNamespaceDeclarationSyntax>();
         var scopeName = string.Join(".", node.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name));
-        var declared = new DeclaredHelper(model.Compilation.AssemblyName!, scopeName, name, text);
+        var declared = new DeclaredHelper(model.Compilation.AssemblyName!, scopeName, name, text, isPublic);
         if (helper.Package is { } package)
         {
             Reference(package, node);

@@ -90,6 +90,28 @@ public sealed class SharedScanTests
         Assert.Single(Directory.GetFiles(folder.Root, "HttpRetries*.cs", SearchOption.AllDirectories));
     }
 
+    [Fact]
+    public async Task A_program_does_not_use_the_internal_helper_of_a_program_that_it_references()
+    {
+        using var folder = new FixFolder(
+            ("Rates/Rates.csproj", $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}</Project>"),
+            ("Rates/Rates.cs", CreateClient("Rates", "api.exchangerate.host")),
+            ("Rates/Program.cs", CreateProgram(["Rates"])),
+            (
+                "Web/Web.csproj",
+                $"<Project Sdk='Microsoft.NET.Sdk.Web'>{Properties}<ItemGroup><ProjectReference Include='../Rates/Rates.csproj' /></ItemGroup></Project>"
+            ),
+            ("Web/Taxes.cs", CreateClient("Taxes", "api.taxjar.com")),
+            ("Web/Program.cs", CreateProgram(["Taxes"]))
+        );
+
+        await folder.WriteAsync("SPOF3001", "--unsafe");
+
+        Assert.Contains("internal static class HttpRetries", folder.Read("Rates/HttpRetries.cs"));
+        Assert.Contains("internal static class HttpRetries2", folder.Read("Web/HttpRetries2.cs"));
+        Assert.Contains("HttpRetries2.Wrap", folder.Read("Web/Taxes.cs"));
+    }
+
     [Theory]
     [InlineData(2)]
     [InlineData(6)]
