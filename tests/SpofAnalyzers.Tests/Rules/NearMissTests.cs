@@ -14,7 +14,7 @@ public sealed class NearMissTests
         VerifyAsync(
             "SPOF5009",
             isReported,
-            $"class [|Poller|](HttpClient http) : BackgroundService {{ protected override async Task ExecuteAsync(CancellationToken stop) {{ while (true) {{ {body} }} }} }}"
+            $"class Poller(HttpClient http) : BackgroundService {{ protected override async Task ExecuteAsync(CancellationToken stop) {{ [|while|] (true) {{ {body} }} }} }}"
         );
 
     [Theory]

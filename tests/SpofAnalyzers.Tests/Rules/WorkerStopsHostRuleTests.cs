@@ -37,9 +37,9 @@ public sealed class WorkerStopsHostRuleTests
             var builder = WebApplication.CreateBuilder(args);
             interface IGauge { Task Read(); }
             class Gauge(HttpClient http) : IGauge { public Task Read() => http.GetAsync("level"); }
-            class [|Watch|](IGauge gauge, Microsoft.EntityFrameworkCore.DbContext log, System.Data.Common.DbDataSource source) : BackgroundService
+            class Watch(IGauge gauge, Microsoft.EntityFrameworkCore.DbContext log, System.Data.Common.DbDataSource source) : BackgroundService
             {
-                protected override async Task ExecuteAsync(CancellationToken end) { while (!end.IsCancellationRequested) { {{round}} } }
+                protected override async Task ExecuteAsync(CancellationToken end) { [|while|] (!end.IsCancellationRequested) { {{round}} } }
             }
             """
         );

@@ -47,24 +47,35 @@ internal sealed class WorkerStopsHostRule() : TypeRule(Rule)
             .ToList();
         var servesRequests = ServesRequests(context, cancellationToken);
         var finder = new UnhandledRemoteCallFinder(context, cancellationToken);
-        if (servesRequests && loops.Select(finder.FindUnhandledRemoteCall).FirstOrDefault(c => c is not null) is { } call)
+        foreach (var loop in servesRequests ? loops : [])
         {
-            return Report(call, Fix, "does not catch failures", "An outage of that server stops the host in every replica");
+            if (finder.FindUnhandledRemoteCall(loop) is { } call)
+            {
+                const string Consequence = "An outage of that server stops the host in every replica";
+                return Report(loop, call, Fix, "does not catch failures", Consequence);
+            }
         }
 
-        var timeout = loops
-            .SelectMany(new LoopTimeoutFinder(context, cancellationToken).FindAll)
-            .FirstOrDefault(found => servesRequests || !found.StopsHost);
+        var (endedLoop, timeout) = loops
+            .SelectMany(new LoopTimeoutFinder(context, cancellationToken).FindAll, (loop, found) => (loop, found))
+            .FirstOrDefault(pair => servesRequests || !pair.found.StopsHost);
         if (timeout is null)
         {
             return null;
         }
 
         var effect = timeout.StopsHost ? "stops the host" : "is mistaken for a shutdown";
-        return Report(timeout.Request, TimeoutFix, "ends at the first timeout", $"The TaskCanceledException {effect}");
+        return Report(endedLoop, timeout.Request, TimeoutFix, "ends at the first timeout", $"The TaskCanceledException {effect}");
 
-        RuleFinding Report(IInvocationOperation failed, string fix, string problem, string consequence) =>
-            CreateFinding(type.Locations[0], fix, type.Name, failed.TargetMethod.Name, problem, consequence)
+        RuleFinding Report(IOperation loop, IInvocationOperation failed, string fix, string problem, string consequence) =>
+            CreateFinding(
+                    loop.Syntax.GetFirstToken().GetLocation(),
+                    fix,
+                    type.Name,
+                    failed.TargetMethod.Name,
+                    problem,
+                    consequence
+                )
                 .WithAdditionalLocations(failed.GetNameLocation())
                 .WithCaveat(
                     "the analyzed host does not register the worker",
