@@ -79,7 +79,7 @@ def start_database(pair):
 
 def start_quartz_database(pair):
     """Takes the script for the tables from an embedded resource, which is preceded by its length."""
-    assembly = (build_examples().folder / "Quartz4.bin").read_bytes()
+    assembly = (build_examples().folder / "Quartz.dll").read_bytes()
     start = assembly.rindex(b"--", 0, assembly.index(b"-- Quartz.NET schema -- PostgreSQL"))
     script = assembly[start : start + int.from_bytes(assembly[start - 4 : start], "little")].decode()
     database = start_database(pair)

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis.Operations;
 using Spof.Libraries;
+using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
 using Setting = SpofAnalyzers.Interpreter.Setting;
 
@@ -666,7 +667,7 @@ internal sealed class ClientIntrinsics : IIntrinsic
         var wrapsClient =
             call.Kind == CallKind.Construction
                 ? call.ResultType is not { IsSystem: true }
-                : call.Name == "For" || call.ResultType?.Name == "IQueryable";
+                : RefitMethods.Factories.Contains(call.Name) || call.ResultType?.Name == "IQueryable";
         if (wrapsClient && !isQuery || call.ResultType?.Name == "IQueryable")
         {
             return connection.GetClient(call.ResultType);

@@ -1,6 +1,7 @@
 using Spof.Libraries;
 using Spof.Shared;
 using SpofAnalyzers.Interpreter;
+using SpofAnalyzers.Resilience;
 using Setting = SpofAnalyzers.Interpreter.Setting;
 
 namespace Spof.Code.Interpreter;
@@ -51,14 +52,8 @@ internal static class HttpClientIntrinsics
     public static Value? Evaluate(EvaluatedCall call, CallScope scope) =>
         (call.Kind, call.Name) switch
         {
-            (
-                CallKind.Method,
-                AddHttpClient
-                    or "AddRefitClient"
-                    or "AddRefitGeneratedClient"
-                    or "AddGrpcClient"
-                    or "AddTypedClient"
-            ) => EvaluateRegistration(call, scope),
+            (CallKind.Method, var name) when HttpMentions.IsRegistrationMethod(name) || name == "AddTypedClient" =>
+                EvaluateRegistration(call, scope),
             (CallKind.Method, "CreateClient") when call.ReceiverType?.Name == "IHttpClientFactory" => CreateNamedClient(
                 call,
                 scope
@@ -206,8 +201,14 @@ internal static class HttpClientIntrinsics
         {
             var registrations =
                 call.Name == "AddTypedClient" ? call.GetChain().Where(link => link.Name == AddHttpClient).ToList() : [call];
+            var key = call.Name.Contains("Keyed", StringComparison.Ordinal) ? call.FindArgument("serviceKey", 0) : null;
             scope.Graph.Services.Add(
-                new(types[0], call) { Implementation = types.Last(), HttpRegistrations = registrations },
+                new(types[0], call)
+                {
+                    Implementation = types.Last(),
+                    HttpRegistrations = registrations,
+                    Key = key,
+                },
                 scope
             );
         }

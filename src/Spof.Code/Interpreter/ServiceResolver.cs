@@ -99,7 +99,9 @@ internal sealed class ServiceResolver(CallGraph graph)
     {
         if (IsRegistered(type) && type.Name != "IHostedService" && !IsPlainSystemType(type))
         {
-            return Resolve(type, scope);
+            // A library may have generated the registered object. Calls to it must stay visible as unresolved.
+            var unknown = type is { IsSource: true, IsInterface: true } ? type.GetPlaceholder(isExact: false) : Value.Unknown;
+            return Resolve(type, scope).Map(service => service.IsUnknown ? unknown : service);
         }
 
         return CreateConfigurationOrClient(type, null)

@@ -52,7 +52,12 @@ internal static class BundledLibraries
                 chosen.Add(request.Id, library);
                 foreach (var id in library.DependencyIds)
                 {
-                    pending.Enqueue(new PackageRequest(id, VersionRange.All, IsDirect: false));
+                    // Packages that are released together must not be mixed with another version of each other.
+                    var isReleasedTogether =
+                        library.Version is { Major: > 0 and var major }
+                        && LibrariesById.Value[id].Any(other => other.Version?.Major == major);
+                    var version = isReleasedTogether ? new VersionRange(library.Version!) : VersionRange.All;
+                    pending.Enqueue(new PackageRequest(id, version, IsDirect: false));
                 }
             }
         }

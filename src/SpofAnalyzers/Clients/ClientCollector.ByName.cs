@@ -36,7 +36,7 @@ internal sealed partial class ClientCollector
             ? SyntaxNameIndex.GetSimpleName(types[0]) ?? types[0].ToString()
             : ClientNames.GetNameOrSourceText(nameArgument, _context, _cancellationToken);
         var kindByTypes = types is [] ? ClientKind.Named : ClientKind.Typed;
-        var kind = method.StartsWith("AddRefit", StringComparison.Ordinal) ? ClientKind.Refit : kindByTypes;
+        var kind = RefitMethods.Registrations.Contains(method) ? ClientKind.Refit : kindByTypes;
         var builder = GetOrAddRegisteredClient(name, kind, new ClientRegistration(operation, _context, Path: null));
         builder.IsMatchedByName = true;
         builder.IsOwnedByCallingProject = false; // A project that calls this setup code cannot see an unbound registration in it.
@@ -158,7 +158,7 @@ internal sealed partial class ClientCollector
             return TryAddUnboundClientWithAddress(channel, call, operation, matcher);
         }
 
-        if (method != "For" || !HasSimpleName(type, "RestService"))
+        if (!RefitMethods.Factories.Contains(method) || !HasSimpleName(type, "RestService"))
         {
             return false;
         }

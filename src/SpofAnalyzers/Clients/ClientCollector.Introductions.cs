@@ -135,8 +135,9 @@ internal sealed partial class ClientCollector
                 when _context.IsType(method.ContainingType, GrpcChannelTypeName):
                 AddGrpcChannelCreation(channel);
                 break;
-            case IInvocationOperation { TargetMethod: { Name: "For" } method } refitCall
-                when _context.IsType(method.ContainingType, RestServiceTypeName)
+            case IInvocationOperation { TargetMethod: var method } refitCall
+                when RefitMethods.Factories.Contains(method.Name)
+                    && _context.IsType(method.ContainingType, RestServiceTypeName)
                     && method.TypeArguments.FirstOrDefault() is INamedTypeSymbol contract:
                 AddRefitCreation(refitCall, contract);
                 break;

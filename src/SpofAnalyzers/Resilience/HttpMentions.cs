@@ -12,22 +12,11 @@ internal sealed class HttpMentions
     private static readonly LastValueCache<SyntaxTree, HttpMentions> CacheWithAliases = new();
 
     /// <summary>Substrings that a relevant file must contain. Searching the text is cheaper than visiting the tokens.</summary>
-    private static readonly string[] PrefilterSubstrings = ["Http", "RestService", "AddRefit", "Grpc", "ServiceDefaults"];
+    private static readonly string[] PrefilterSubstrings = ["Http", "RestService", "Refit", "Grpc", "ServiceDefaults"];
 
-    public static readonly string[] RegistrationNames =
-    [
-        "AddHttpClient",
-        "AddRefitClient",
-        "AddRefitGeneratedClient",
-        "AddGrpcClient",
-    ];
+    public static readonly string[] RegistrationNames = ["AddHttpClient", "AddGrpcClient", .. RefitMethods.Registrations];
 
-    private static readonly HashSet<string> ConstructionNames = new(StringComparer.Ordinal)
-    {
-        "CreateClient",
-        "For",
-        "ForAddress",
-    };
+    private static readonly HashSet<string> ConstructionNames = ["CreateClient", "ForAddress", .. RefitMethods.Factories];
 
     private HttpMentions(
         IReadOnlyList<int> registrations,

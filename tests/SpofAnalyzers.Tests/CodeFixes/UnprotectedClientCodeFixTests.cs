@@ -165,7 +165,7 @@ public sealed class UnprotectedClientCodeFixTests
     public async Task A_Refit_client_gets_the_handler()
     {
         var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
-            """Refit.HttpClientFactoryExtensions.AddRefitClient<IRates>(services); builder.Build().MapGet("/", (IRates r) => r.Get());""",
+            """Refit.HttpClientFactoryExtensions.AddRefitGeneratedClient<IRates>(services); builder.Build().MapGet("/", (IRates r) => r.Get());""",
             """public interface IRates { [Refit.Get("/")] Task<string> Get(); }"""
         );
 
@@ -176,7 +176,7 @@ public sealed class UnprotectedClientCodeFixTests
     public Task A_Refit_client_that_only_posts_without_a_body_keeps_its_warning() =>
         new FixSolution(new UnprotectedClientCodeFix())
             .AddHost(
-                """Refit.HttpClientFactoryExtensions.AddRefitClient<IJobs>(services); builder.Build().MapGet("/", (IJobs j) => j.Start(1));""",
+                """Refit.HttpClientFactoryExtensions.AddRefitGeneratedClient<IJobs>(services); builder.Build().MapGet("/", (IJobs j) => j.Start(1));""",
                 """public interface IJobs { [Refit.Post("/{id}")] Task Start(int id); }"""
             )
             .AssertNoSafeFixAsync();

@@ -169,7 +169,7 @@ public sealed class HttpFactsTests
         var client = ClientCode.ExtractSingleClient(
             Web
                 + """
-                builder.Services.AddRefitClient<IStripe>().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
+                builder.Services.AddRefitGeneratedClient<IStripe>().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
                 class Charges(IStripe stripe)
                 {
                     public Task<string> List() => stripe.List();
@@ -200,7 +200,7 @@ public sealed class HttpFactsTests
             """
             using Refit;
             public interface IStripe { [Get("/v1/charges")] Task<string> List(); }
-            class Charges { private readonly IStripe _stripe = RestService.For<IStripe>("https://api.stripe.com"); public Task<string> List() => _stripe.List(); }
+            class Charges { private readonly IStripe _stripe = RestService.ForGenerated<IStripe>("https://api.stripe.com"); public Task<string> List() => _stripe.List(); }
             """
         );
         Assert.Equal(("IStripe", "https://api.stripe.com", 1), (client.Name, client.Address.Text, client.Calls.Count));

@@ -50,7 +50,7 @@ public sealed class HardCodedEndpointRuleTests
     [InlineData("using var tcp = new TcpClient([|\"legacy.shop.com\"|], 9000);")]
     [InlineData("await new TcpClient().ConnectAsync([|\"legacy.shop.com\"|], 9000);")]
     [InlineData("new Socket(SocketType.Stream, ProtocolType.Tcp).Connect([|\"legacy.shop.com\"|], 9000);")]
-    [InlineData("var orders = Refit.RestService.For<IDisposable>([|\"https://orders.shop.com\"|]);")]
+    [InlineData("var orders = Refit.RestService.ForGenerated<IDisposable>([|\"https://orders.shop.com\"|]);")]
     public Task Constants_that_reach_a_connecting_call_are_reported(string statement) => VerifyReportedAsync(statement);
 
     /// <summary>The address is a default that the creator of the client can override.</summary>

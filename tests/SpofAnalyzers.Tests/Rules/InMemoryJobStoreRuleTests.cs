@@ -34,8 +34,8 @@ public sealed class InMemoryJobStoreRuleTests
             {{services}}
             builder.Build().Run();
             {{types}}
-            abstract class PriceRefresh : IJob { public abstract Task Execute(IJobExecutionContext context); }
-            abstract class SendInvoices : IJob { public abstract Task Execute(IJobExecutionContext context); }
+            abstract class PriceRefresh : IJob { public abstract ValueTask Execute(IJobExecutionContext context, CancellationToken token); }
+            abstract class SendInvoices : IJob { public abstract ValueTask Execute(IJobExecutionContext context, CancellationToken token); }
             static class Other { public static IGlobalConfiguration UseInMemoryStorage(this string name) => null!; }
             """;
 
@@ -62,7 +62,7 @@ public sealed class InMemoryJobStoreRuleTests
     [InlineData("JobStorage.Current = [|new Hangfire.InMemory.InMemoryStorage()|];")]
     [InlineData("if (args.Length == 0) { builder.Services.AddHangfire(c => c.[|UseInMemoryStorage|]()); }")]
     [InlineData("builder.Services.AddQuartz(q => q.[|UseInMemoryStore|]());")]
-    [InlineData("builder.Services.AddQuartz(q => { q.SchedulerId = \"a\"; q.[|UseInMemoryStore|](); });")]
+    [InlineData("builder.Services.AddQuartz(q => { q.UseDefaultThreadPool(2); q.[|UseInMemoryStore|](); });")]
     public async Task Explicit_in_memory_stores_are_a_warning(string services)
     {
         await Test.VerifyAsync(CreateProgram(services));
@@ -92,20 +92,16 @@ public sealed class InMemoryJobStoreRuleTests
         "var useInMemory = args.Length > 0; builder.Services.AddHangfire(c => { if (useInMemory) { c.UseInMemoryStorage(); } });"
     )]
     [InlineData("\"x\".UseInMemoryStorage();")]
-    [InlineData("builder.Services.AddQuartz(q => { q.SchedulerId = \"AUTO\"; q.UsePersistentStore(s => s.UseClustering()); });")]
+    [InlineData("builder.Services.AddQuartz(q => q.UsePersistentStore(s => s.UseClustering()));")]
     [InlineData(
         "builder.Services.AddQuartz(q => { if (args.Length > 0) { q.UseInMemoryStore(); } else { q.UsePersistentStore(s => { }); } });"
     )]
     [InlineData(
         "var settings = new System.Collections.Specialized.NameValueCollection { [\"quartz.jobStore.type\"] = \"Quartz.Impl.AdoJobStore.JobStoreTX, Quartz\" }; builder.Services.AddQuartz(settings);"
     )]
-    [InlineData(
-        "builder.Services.AddQuartz(q => q.SetProperty(\"quartz.jobStore.type\", \"Quartz.Impl.AdoJobStore.JobStoreTX, Quartz\"));"
-    )]
     public Task Other_stores_are_not_reported(string services) => Test.VerifyAsync(CreateProgram(services));
 
     [Theory]
-    [InlineData("q.UsePersistentStore(s => s.[|UseClustering|]());")]
     [InlineData("q.UsePersistentStore(s => { }); q.[|ScheduleJob<IJob>|](t => t.StartNow());")]
     [InlineData("""q.UsePersistentStore(s => { }); q.ScheduleJob<IJob>(t => t.WithIdentity("bills").StartNow());""")]
     public Task The_defaults_of_a_persistent_Quartz_store_that_repeat_jobs_are_reported(string setup) =>

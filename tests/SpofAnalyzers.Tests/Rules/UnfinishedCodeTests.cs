@@ -14,7 +14,7 @@ public sealed class UnfinishedCodeTests
         var stripe = builder.Services.AddHttpClient<IGateway, StripeGateway>("stripe", c => c.BaseAddress = new Uri("https://api.stripe.com/"));
         stripe.AddPolicyHandler(Polly.Policy.WrapAsync(Polly.Policy.TimeoutAsync<HttpResponseMessage>(3), Polly.Policy.NoOpAsync<HttpResponseMessage>()));
         stripe.AddResilienceHandler("own", b => b.AddTimeout(TimeSpan.FromSeconds(2))).Configure(o => { });
-        builder.Services.AddRefitClient<IGateway>().ConfigureHttpClient(c => { c.Timeout = TimeSpan.FromSeconds(3); });
+        builder.Services.AddRefitGeneratedClient<IGateway>().ConfigureHttpClient(c => { c.Timeout = TimeSpan.FromSeconds(3); });
         interface IGateway { Task Charge(); }
         class StripeGateway(HttpClient http, IHttpClientFactory factory) : IGateway
         {

@@ -88,7 +88,7 @@ public sealed class UnprotectedClientFindingTests
     public void The_message_names_the_exception_that_a_catch_misses()
     {
         const string Program = """
-            var berths = Refit.RestService.For<IBerths>("http://berths");
+            var berths = Refit.RestService.ForGenerated<IBerths>("http://berths");
             WebApplication.Create(args).MapGet("/", async () =>
             {
                 try

@@ -176,7 +176,7 @@ public sealed class UnprotectedClientRuleTests
         VerifyReportedAsync(
             CreateProgram(
                 """
-                builder.Services.[|AddRefitClient<ICharges>|]().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
+                builder.Services.[|AddRefitGeneratedClient<ICharges>|]().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com"));
                 """
             ),
             """
@@ -195,7 +195,7 @@ public sealed class UnprotectedClientRuleTests
             public interface ICharges { [Post("/v1/charges")] Task Create(); }
             class Checkout
             {
-                private readonly ICharges _charges = RestService.[|For<ICharges>|]("https://api.stripe.com");
+                private readonly ICharges _charges = RestService.[|ForGenerated<ICharges>|]("https://api.stripe.com");
                 public async Task Pay() => await _charges.Create();
             }
             """

@@ -78,7 +78,7 @@ internal sealed partial class BodyInterpreter
             IBinaryOperation binary => EvaluateBinary(binary),
             IUnaryOperation unary => EvaluateUnary(unary),
             IIsNullOperation test => ValueOperators.TestNull(Evaluate(test.Operand)).Simplify(),
-            IIsTypeOperation test => TestType(Evaluate(test.ValueOperand), test.TypeOperand).Simplify(),
+            IIsTypeOperation test => TestType(OpenUnions(Evaluate(test.ValueOperand)), test.TypeOperand).Simplify(),
             IIsPatternOperation test => MatchPattern(Evaluate(test.Value), test.Pattern).Simplify(),
             IInterpolatedStringOperation text => TextIntrinsics.Concat([.. text.Parts.Select(EvaluateTextPart)]),
             IFlowAnonymousFunctionOperation lambda => CreateClosure(_body.GetLambda(lambda)),
@@ -265,6 +265,7 @@ internal sealed partial class BodyInterpreter
             case not null when IsUnbound(target) && CreateUnboundAccess(target) is { } access:
                 return WriteMember(target, access, value);
             default:
+                Evaluate(target);
                 RecordDiscardedTask(value);
                 return value;
         }
@@ -321,6 +322,13 @@ internal sealed partial class BodyInterpreter
     {
         var kind = conversion.Conversion;
         var value = kind.IsIdentity ? Evaluate(conversion.Operand) : EvaluateOperand(conversion.Operand);
+        if (kind.MethodSymbol is { MethodKind: MethodKind.Constructor } constructor)
+        {
+            // The conversion to a union (C# 15). A failure stays one inside it.
+            var union = Dispatch(conversion, CreateConstruction(conversion, constructor, EvaluatedCall.CreateArguments([value])));
+            return value is ErrorValue or ThrownException ? value : union;
+        }
+
         if (kind.MethodSymbol is { } method && CallOperator(conversion, method, [value]) is { } converted)
         {
             return converted;
@@ -456,8 +464,13 @@ internal sealed partial class BodyInterpreter
         value is ThrownException { Types.Count: > 1 } thrown
         && thrown.Types.All(type => MatchPattern(thrown with { Types = new([type]) }, pattern).WhenFalse.IsFalse);
 
+    /// <summary>A pattern tests the content of a union (C# 15), which is not tracked, instead of the union itself.</summary>
+    private static Value OpenUnions(Value value) =>
+        value.Map(option => option is Instance { Type.IsUnion: true } ? Value.Unknown : option);
+
     private SymbolicBoolean MatchPattern(Value value, IPatternOperation pattern)
     {
+        value = OpenUnions(value);
         switch (pattern)
         {
             case IDiscardPatternOperation:
@@ -488,7 +501,10 @@ internal sealed partial class BodyInterpreter
                 return MatchRecursive(value, recursive);
             case IListPatternOperation list:
                 return MatchList(value, list);
+            case IRelationalPatternOperation:
+                return SymbolicBoolean.Undecided;
             default:
+                AddUnresolvedCall(pattern, $"the C# pattern '{pattern.Kind}' is not analyzed");
                 return SymbolicBoolean.Undecided;
         }
     }

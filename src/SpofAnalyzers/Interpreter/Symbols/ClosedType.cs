@@ -39,6 +39,7 @@ internal sealed class ClosedType
     private readonly TypeKind _kind;
     private TypeBinding? _bindings;
     private bool? _isScalar;
+    private bool? _isUnion;
     private Instance? _placeholder;
     private Instance? _exactPlaceholder;
     private ImmutableArray<ISymbol>? _staticConstructors;
@@ -88,6 +89,12 @@ internal sealed class ClosedType
 
     /// <summary>True for a class or structure that can be instantiated.</summary>
     public bool IsConcrete => Symbol is { TypeKind: TypeKind.Class or TypeKind.Struct, IsAbstract: false, IsStatic: false };
+
+    /// <summary>True for a union of C# 15. The oldest supported Roslyn has no property for it.</summary>
+    public bool IsUnion =>
+        _isUnion ??=
+            Array.Exists(Supertypes, type => type.HasName("System.Runtime.CompilerServices.IUnion"))
+            || Symbol.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == "UnionAttribute");
 
     /// <summary>True for a type of the base class library.</summary>
     public bool IsSystem { get; }

@@ -24,7 +24,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
 
     public override RuleTraits Traits { get; } = new(Use: RequiredUse.Call);
 
-    public override IReadOnlyList<string> CalledMethodNames => ["AddHttpClient", "AddRefitClient", "AddRefitGeneratedClient"];
+    public override IReadOnlyList<string> CalledMethodNames => ["AddHttpClient", .. RefitMethods.Registrations];
 
     public override RuleFinding? AnalyzeOperation(IOperation operation, FactContext context, CancellationToken cancellationToken)
     {

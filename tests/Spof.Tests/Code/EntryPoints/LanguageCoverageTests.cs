@@ -50,6 +50,30 @@ public sealed class LanguageCoverageTests
                 .Except($"{Evaluated} {Lowered} {Unknown}".Split())
         );
 
+    /// <summary>A union is neither a new kind of operation nor one of type, so those lists alone do not show such a feature.</summary>
+    [Fact]
+    public void Every_kind_of_conversion_and_type_is_classified()
+    {
+        const string Conversions = """
+            IsIdentity IsImplicit IsExplicit IsNumeric IsNullable IsReference IsUserDefined IsUnion IsStackAlloc IsEnumeration IsThrow
+            IsObjectCreation IsCollectionExpression IsSwitchExpression IsConditionalExpression IsInterpolatedString
+            IsInterpolatedStringHandler IsInlineArray IsTupleLiteralConversion IsTupleConversion IsSpan IsBoxing IsUnboxing
+            IsNullLiteral IsDefaultLiteral IsDynamic IsConstantExpression IsAnonymousFunction IsMethodGroup IsPointer IsIntPtr
+            """;
+        const string Types = """
+            IsReferenceType IsValueType IsAnonymousType IsTupleType IsNativeIntegerType IsRefLikeType IsUnmanagedType IsReadOnly
+            IsRecord IsUnion IsClosed IsExtension Unknown Array Class Delegate Dynamic Enum Error Interface Module Pointer Struct
+            Structure TypeParameter Submission FunctionPointer Extension
+            """;
+        var names = typeof(Microsoft.CodeAnalysis.CSharp.Conversion)
+            .GetProperties()
+            .Concat(typeof(ITypeSymbol).GetProperties())
+            .Select(property => property.Name)
+            .Where(name => name.StartsWith("Is", StringComparison.Ordinal));
+
+        Assert.Empty(names.Concat(Enum.GetNames<TypeKind>()).Except($"{Conversions} {Types}".Split()));
+    }
+
     [Theory]
     [InlineData("var (a, b) = new T();", "class T { public void Deconstruct(out int a, out int b) => a = b = CALL; }")]
     [InlineData("_ = new T() is (1, 2);", "class T { public void Deconstruct(out int a, out int b) => a = b = CALL; }")]
@@ -89,6 +113,17 @@ public sealed class LanguageCoverageTests
         "class T { public static IEqualityComparer<T> M() { _ = CALL; return null; } }"
     )]
     [InlineData("U u = new T(); if (u is T t) t.M();", "union U(T, string); class T { public int M() => CALL; }")]
+    [InlineData("U u = \"a\"; u.M();", "union U(string, int) { public int M() => CALL; }")]
+    [InlineData("U u = new T(); u.M();", "union U(T, int) { public int M() => CALL; } class T;")]
+    [InlineData("U? u = 1; u?.M();", "union U(string, int) { public int M() => CALL; }")]
+    [InlineData("_ = new U(\"a\") is string ? T.M() : 0;", "union U(string, int); class T { public static int M() => CALL; }")]
+    [InlineData("_ = new U(new T()) switch { T t => t.M(), int => 0 };", "union U(T, int); class T { public int M() => CALL; }")]
+    [InlineData("if ((new U(1), 1) is (1, 1)) T.M();", "union U(string, int); class T { public static int M() => CALL; }")]
+    [InlineData(
+        "if (new U(1) is int) new U(2).M();",
+        "[Union] class U { public U(int i) => Value = i; public object Value { get; } public int M() => CALL; }"
+    )]
+    [InlineData("U u = 1;", "[Union] class U { public U(int i) => Value = CALL; public object Value { get; } }")]
     [InlineData("_ = 1[0];", "static class T { extension(int n) { public int this[int i] => CALL; } }")]
     [InlineData("a: for (;;) { for (;;) { break a; } } T.M();", "class T { public static int M() => CALL; }")]
     [InlineData("_ = new Lazy<T>().Value;", "class T { public T() => CALL; }")]

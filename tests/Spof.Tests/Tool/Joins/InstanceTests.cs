@@ -333,7 +333,7 @@ public sealed class InstanceTests
         var system = new SmallSystem()
             .Deploy("desk", replicas)
             .AddUsings("desk", "Quartz")
-            .AddProgram("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting");
+            .AddProgram("desk", "builder.Services.AddQuartz();", Page, "", "Quartz.Extensions.Hosting@3.15.1");
 
         Assert.Equal(level, (await system.GetFindingAsync("SPOF4006"))?.Level);
     }

@@ -389,7 +389,7 @@ public sealed class LibraryStateTests
         const string Setup = """if (!builder.Configuration.GetValue<bool>("UseWorker")) Jobs.Add(builder.Services);""";
         const string Jobs = "class Jobs { public static void Add(IServiceCollection services) => services.AddQuartz(); }";
         var system = new SmallSystem()
-            .AddProgram("desk", Setup, Page, Jobs, "Quartz", "Quartz.Extensions.DependencyInjection")
+            .AddProgram("desk", Setup, Page, Jobs, "Quartz@3.15.1", "Quartz.Extensions.DependencyInjection@3.15.1")
             .AddUsings("desk", "Quartz")
             .Deploy("desk", 2, SmallSystem.FormatVariable("UseWorker", usesWorker));
 

@@ -157,7 +157,7 @@ public sealed class MinorLossTests
                 """
                 class Due : Quartz.IJob { public Task Execute(Quartz.IJobExecutionContext c) => new System.Net.Mail.SmtpClient("mail").SendMailAsync(new()); }
                 """,
-                "Quartz"
+                "Quartz@3.15.1"
             );
 
         var finding = Assert.Single(await system.GetSinglePointsAsync());

@@ -112,7 +112,7 @@ public sealed class PrimaryFunctionTests
                 "builder.Services.AddQuartz(q => q.AddJob<Sender>());",
                 """app.MapGet("/", () => new HttpClient().GetStringAsync("https://api.other.com/"));""",
                 Job,
-                "Quartz.Extensions.Hosting"
+                "Quartz.Extensions.Hosting@3.15.1"
             )
             .AddUsings("desk", "Quartz");
         var assessment = await system.ScanAsync();

@@ -64,7 +64,7 @@ public sealed class WarningConfirmationTests
         var setup = $"builder.Services.AddMassTransit(x => x.UsingInMemory((_, bus) => {{ {retry} }}));";
         var system = new SmallSystem()
             .AddUsings("desk", "Quartz", "MassTransit")
-            .AddProgram("desk", Registration + setup, SmallSystemParts.Plain, Types + worker, "Quartz", "MassTransit");
+            .AddProgram("desk", Registration + setup, SmallSystemParts.Plain, Types + worker, "Quartz@3.15.1", "MassTransit");
 
         Assert.Equal(expected, (await system.GetFindingAsync("SPOF3001"))!.Level);
     }

@@ -51,7 +51,7 @@ public sealed class WorkBesideRequestsTests
                 "MassTransit.RabbitMQ",
                 "RabbitMQ.Client",
                 "Npgsql",
-                "Quartz"
+                "Quartz@3.15.1"
             )
             .ScanAsync();
 

@@ -22,7 +22,7 @@ public sealed class WorkloadContentTests
         var system = new SmallSystem()
             .Deploy("desk", 2)
             .Deploy("stock", 1)
-            .AddProgram("desk", "", SmallSystemParts.Plain, Job, "Quartz");
+            .AddProgram("desk", "", SmallSystemParts.Plain, Job, "Quartz@3.15.1");
         var setting = new EntryPointSetting("desk", "desk", null, tier, null, null, new("spof.yml", 1));
 
         var target = (await system.ScanAsync(new() { EntryPoints = [setting] })).System.AnalyzedTargets.Single();

@@ -7,7 +7,7 @@ internal static class CustomsSetup
     public static void AddCustoms(this IServiceCollection services, IConfiguration configuration)
     {
         services
-            .AddRefitClient<ICustoms>()
+            .AddRefitGeneratedClient<ICustoms>()
             .ConfigureHttpClient(client => client.BaseAddress = new Uri(configuration["Customs:BaseUrl"]!))
             .AddStandardResilienceHandler();
         services.AddScoped<VatCheck>();

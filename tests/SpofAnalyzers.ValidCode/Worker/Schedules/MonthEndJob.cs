@@ -7,9 +7,9 @@ namespace Harbor.Worker.Schedules;
 [DisallowConcurrentExecution]
 public sealed class MonthEndJob(BillingContext billing, ILogger<MonthEndJob> logger) : IJob
 {
-    public async Task Execute(IJobExecutionContext context) =>
+    public async ValueTask Execute(IJobExecutionContext context, CancellationToken cancellationToken) =>
         logger.LogInformation(
             "{Count} invoices were sent",
-            await billing.Invoices.CountAsync(i => i.SentAt != null, context.CancellationToken)
+            await billing.Invoices.CountAsync(i => i.SentAt != null, cancellationToken)
         );
 }

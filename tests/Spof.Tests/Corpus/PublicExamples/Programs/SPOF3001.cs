@@ -120,7 +120,7 @@ builder.Build().Run();
 
 //# SPOF3001 | A Refit interface of a payment provider
 var builder = WebApplication.CreateBuilder(args);
-builder.Services.AddRefitClient<ICharges>().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com/v1"));
+builder.Services.AddRefitGeneratedClient<ICharges>().ConfigureHttpClient(c => c.BaseAddress = new Uri("https://api.stripe.com/v1"));
 var app = builder.Build();
 app.MapPost("/charges", (ICharges charges) => charges.CreateAsync(100));
 app.Run();

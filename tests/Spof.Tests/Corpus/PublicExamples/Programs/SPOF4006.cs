@@ -121,7 +121,7 @@ builder.Build().Run();
 
 public abstract class Invoices : IJob
 {
-    public abstract Task Execute(IJobExecutionContext context);
+    public abstract ValueTask Execute(IJobExecutionContext context, CancellationToken token);
 }
 
 //# none | A comment mentions the memory storage
