@@ -113,6 +113,16 @@ public static class QualityGate
             return failure;
         }
 
+        // An error in the code does not depend on what is unknown about the servers.
+        if (
+            Array.Exists(activeFindings, f =>
+                f is { TargetId: null, Level: FindingLevel.Error } && f.Properties.ContainsKey(FindingKeys.ProjectId)
+            )
+        )
+        {
+            return failure;
+        }
+
         if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } distrustReason)
         {
             return new GateResult(GateOutcome.Inconclusive, distrustReason);

@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Fixing;
@@ -17,9 +16,9 @@ internal sealed class EditSelector(Assessment assessment)
             .Targets.SelectMany(target => target.Advice, (target, item) => (target.TargetId, item.Id))
             .Index()
             .ToLookup(advice => advice.Item, advice => advice.Index);
-        return assessment
-            .UnacceptedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client))
-            .OrderBy(finding => positions[(finding.TargetId ?? "", finding.Advice ?? "")].FirstOrDefault(int.MaxValue));
+        return assessment.UnacceptedFindings.OrderBy(finding =>
+            positions[(finding.TargetId ?? "", finding.Advice ?? "")].FirstOrDefault(int.MaxValue)
+        );
     }
 
     /// <summary>Returns the edit of a deployment file that the remedy of a finding calls for; null if none is possible.</summary>

@@ -1,4 +1,3 @@
-using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Fixing;
@@ -18,11 +17,7 @@ internal readonly record struct FindingKey(string RuleId, string NodeId, string 
 /// <summary>Finds the findings of one scan that match those of another.</summary>
 internal sealed class FindingIndex(Assessment assessment)
 {
-    /// <summary>Retries do not remove the dependency on a third party, so its clients count as findings of their own.</summary>
-    public ILookup<FindingKey, Finding> ByKey { get; } =
-        assessment
-            .AnalyzedFindings.Concat(CodeRuleFindings.ListMergedClients(assessment).Select(pair => pair.Client))
-            .ToLookup(FindingKey.From);
+    public ILookup<FindingKey, Finding> ByKey { get; } = assessment.AnalyzedFindings.ToLookup(FindingKey.From);
 
     /// <summary>Returns the finding that is the same as one of another scan; null if there is none.</summary>
     /// <remarks>The fingerprint of a code finding contains its ordinal, which changes when an earlier finding is resolved.</remarks>

@@ -99,7 +99,7 @@ sealed record RuleTraits(
     /// <summary>What a second instance would not share, such as "the local files"; null if each finding names it.</summary>
     public string? Content { get; init; }
 
-    /// <summary>The ID of the system rule whose finding about the same line includes this one; null if there is none.</summary>
+    /// <summary>The ID of the system rule whose finding about the same line this one is part of; null if there is none.</summary>
     public string? IncludedIn { get; init; }
 
     /// <summary>

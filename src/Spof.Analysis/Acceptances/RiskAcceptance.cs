@@ -61,14 +61,27 @@ internal static class RiskAcceptance
             }
         }
 
+        var wholes = findings.ToLookup(finding => finding.Fingerprint);
         return assessment with
         {
-            Findings = [.. findings],
+            Findings = [.. findings.Select(finding => InheritAcceptance(finding, wholes))],
             System = assessment.System with
             {
                 Remarks = [.. assessment.System.Remarks.Concat(remarks).Distinct().OrderBy(r => r.At)],
             },
         };
+    }
+
+    /// <summary>Accepts a part for as long as all findings that it is part of are accepted, unless it has its own acceptance.</summary>
+    private static Finding InheritAcceptance(Finding part, ILookup<string, Finding> wholes)
+    {
+        var acceptances = (part.PartOf ?? []).SelectMany(id => wholes[id], (_, whole) => whole.Acceptance).ToList();
+        if (part.Acceptance is not null || acceptances.Count == 0 || acceptances.Contains(null))
+        {
+            return part;
+        }
+
+        return ApplyAcceptance(part, acceptances.MinBy(acceptance => acceptance!.Until)!);
     }
 
     /// <summary>Applies one risk entry to the findings that it matches.</summary>
@@ -236,17 +249,25 @@ internal static class RiskAcceptance
             <= GraceDays => AcceptanceState.Grace,
             _ => AcceptanceState.Expired,
         };
-        var accepted = finding with
-        {
-            Acceptance = new Acceptance(state, entry.Owner, entry.Reason, entry.ExpiryDate, entry.Ticket, entry.Location)
+        return ApplyAcceptance(
+            finding,
+            new(state, entry.Owner, entry.Reason, entry.ExpiryDate, entry.Ticket, entry.Location)
             {
                 ExpiresSoon = daysOverdue is <= 0 and > -GraceDays,
-            },
+            }
+        );
+    }
+
+    private static Finding ApplyAcceptance(Finding finding, Acceptance acceptance)
+    {
+        var accepted = finding with
+        {
+            Acceptance = acceptance,
             Message =
-                state == AcceptanceState.Accepted
+                acceptance.State == AcceptanceState.Accepted
                     ? finding.Message
-                    : Findings.Messages.Shorten($"{finding.Message} Its acceptance expired on {entry.ExpiryDate:yyyy-MM-dd}."),
+                    : Findings.Messages.Shorten($"{finding.Message} Its acceptance expired on {acceptance.Until:yyyy-MM-dd}."),
         };
-        return state == AcceptanceState.Grace ? SeverityPolicy.ApplyGracePeriod(accepted, GraceDays) : accepted;
+        return acceptance.State == AcceptanceState.Grace ? SeverityPolicy.ApplyGracePeriod(accepted, GraceDays) : accepted;
     }
 }

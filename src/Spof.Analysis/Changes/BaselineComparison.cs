@@ -319,6 +319,14 @@ public sealed class BaselineComparison
             }
         }
 
+        foreach (var part in _current.AnalyzedFindings.Where(_ => _baseline.OmitsParts))
+        {
+            if ((part.PartOf ?? []).Any(baselineByFingerprint.ContainsKey))
+            {
+                baselineByFingerprint.TryAdd(part.Fingerprint, _currentFindingsByFingerprint[part.Fingerprint]);
+            }
+        }
+
         return baselineByFingerprint;
 
         (string, string?, FailureClass?, string?) GetFallbackMatchKey(BaselineFinding finding)

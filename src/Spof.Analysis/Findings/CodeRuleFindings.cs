@@ -2,146 +2,59 @@ using Spof.Shared;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>
-/// Merges the findings of code rules with those of system rules. A third-party client without resilience (SPOF3001) becomes
-/// evidence of the finding about that third party. A code finding about startup, a probe or a queue becomes evidence of
-/// the system finding for the same line, unless it is accepted in the code. All other code findings are reported separately.
-/// </summary>
+/// <summary>Creates a finding for each problem that a code rule reports, and gives it its level.</summary>
 public static class CodeRuleFindings
 {
-    internal static IEnumerable<Finding> Merge(SystemModel system, IReadOnlyList<Finding> systemFindings, PremiseAnswers answers)
+    /// <summary>Adds the parts that a stored result of version 1.1 or earlier has only as code findings.</summary>
+    public static Assessment RestoreParts(Assessment stored)
     {
-        var findings = systemFindings.ToArray();
-        var byThirdParty = IndexThirdPartyFindings(system, findings);
-        var byLine = IndexFindingsByCodeLine(findings);
-        var uses = new UseIndex(system);
-        var premises = new CodePremises(system);
-        var unmerged = new List<CodeFinding>();
-        foreach (var code in system.CodeFindings)
+        var index = new SystemFindingIndex(stored.System, stored.Findings);
+        if (stored.Findings.Any(f => f.PartOf is not null) || !stored.System.CodeFindings.SelectMany(index.FindWholes).Any())
         {
-            var isMergedIntoAnalyzedTarget = false;
-            foreach (var i in FindMatchingFindings(code))
-            {
-                findings[i] = findings[i] with
-                {
-                    Chain = [.. findings[i].Chain.Concat(code.Evidence).DistinctBy(e => (e.At, e.Text)).OrderBy(e => e.Layer)],
-                    Premises = [.. findings[i].Premises.Union(premises.FindAll(code, use: null).Select(answers.Confirm))],
-                    Properties = code.Properties.CallsThirdParty
-                        ? findings[i].Properties.SetItem(Finding.NoRetriesProperty, "true")
-                        : findings[i].Properties,
-                };
-                isMergedIntoAnalyzedTarget |= findings[i].TargetRole == TargetRole.Analyzed;
-            }
-
-            // The quality gate ignores development targets, so merging only into such a target would hide the code finding.
-            if (!isMergedIntoAnalyzedTarget)
-            {
-                unmerged.Add(code);
-            }
+            return stored;
         }
 
-        return findings.Concat(CreateStandaloneFindings(unmerged, system, uses, answers));
-
-        IEnumerable<int> FindMatchingFindings(CodeFinding code)
+        var parts = Create(stored.System, stored.Findings, new([]))
+            .Where(finding => finding.PartOf is not null)
+            .ExceptBy(stored.Findings.Select(finding => finding.Fingerprint), finding => finding.Fingerprint)
+            .ToLookup(part => part.PartOf!.Value[0]);
+        return stored with
         {
-            if (IsThirdPartyClient(code))
-            {
-                return byThirdParty[code.NodeId];
-            }
-
-            if (code.Stated is not null || code.Evidence.FirstOrDefault(e => e.Layer == EvidenceLayer.Code) is not { } first)
-            {
-                return [];
-            }
-
-            return byLine[first.At with { Column = 1 }].Where(i => ReportsSameProblem(findings[i], code));
-        }
-    }
-
-    /// <summary>Returns the client findings that were merged into the finding of a third party, each with that finding.</summary>
-    public static IEnumerable<(Finding Server, Finding Client)> ListMergedClients(Assessment assessment)
-    {
-        var thirdParties = assessment
-            .UnacceptedFindings.Where(finding => finding.Properties.ContainsKey(Finding.NoRetriesProperty))
-            .ToList();
-        return from code in assessment.System.CodeFindings
-            where code.Stated is null && IsThirdPartyClient(code)
-            let target = thirdParties.Find(finding => finding.Chain.Any(evidence => evidence.At == code.Evidence[0].At))
-            where target is not null
-            let client = CreateFinding(
-                code,
-                new(target.Level > FindingLevel.Warning ? FindingLevel.Warning : target.Level, target.LevelReasons),
-                ordinal: 1
-            )
-            select (
-                target,
-                client with
-                {
-                    Premises = [.. target.Premises.Where(premise => premise.At == code.Evidence[0].At)],
-                    IsInBaseline = target.IsInBaseline,
-                }
-            );
-    }
-
-    /// <summary>Returns the name of the client, host or type that a finding is about.</summary>
-    internal static string GetName(CodeFinding code) =>
-        code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
-
-    private static bool IsThirdPartyClient(CodeFinding code) =>
-        code is { Rule.Use: RequiredUse.FailingCall, Properties.CallsThirdParty: true };
-
-    /// <summary>Maps each line of code to the indexes of the findings that have it as evidence.</summary>
-    private static ILookup<SourcePosition, int> IndexFindingsByCodeLine(Finding[] findings)
-    {
-        var lines =
-            from index in Enumerable.Range(0, findings.Length)
-            from evidence in findings[index].Chain
-            where evidence.Layer == EvidenceLayer.Code
-            select (At: evidence.At with { Column = 1 }, Finding: index);
-        return lines.ToLookup(x => x.At, x => x.Finding);
-    }
-
-    private static bool ReportsSameProblem(Finding systemFinding, CodeFinding code) =>
-        code.Rule switch
-        {
-            { IsAboutInstances: true } => false,
-            { Use: RequiredUse.Startup } => systemFinding
-                is { Class: <= FailureClass.ThirdParty, Verdict: OutageCertainty.Certain, Modes: [OperationMode.Start] },
-            { IncludedIn: { } ruleId } => systemFinding.RuleId == ruleId
-                && (systemFinding.Level > FindingLevel.Note || code.Rule.Use != RequiredUse.Probe),
-            _ => code.Properties.Destination is not null && systemFinding.Properties.ContainsKey(Finding.CauseProperty),
+            Findings =
+            [
+                .. stored.Findings.SelectMany(whole => parts[whole.Fingerprint].Select(p => Inherit(p, whole)).Prepend(whole)),
+            ],
         };
 
-    /// <summary>Maps each id and alias of a third party to the indexes of the findings about its failure.</summary>
-    private static ILookup<string, int> IndexThirdPartyFindings(SystemModel system, Finding[] findings)
-    {
-        var aliases = system
-            .Targets.SelectMany(t =>
-                t.Components.Where(c => c.Kind == ComponentKind.ThirdParty).Select(c => (Target: t.Id, Component: c))
-            )
-            .ToLookup(x => (x.Target, x.Component.Id), x => x.Component.Aliases);
-        return Enumerable
-            .Range(0, findings.Length)
-            .Where(i => findings[i].Class == FailureClass.ThirdParty)
-            .SelectMany(i => GetNames(findings[i]), (i, name) => (Name: name, Finding: i))
-            .ToLookup(x => x.Name, x => x.Finding, StringComparer.Ordinal);
-
-        IEnumerable<string> GetNames(Finding finding) =>
-            aliases[(finding.TargetId!, finding.NodeId)].SelectMany(a => a).Prepend(finding.NodeId);
+        static Finding Inherit(Finding part, Finding whole) =>
+            part with
+            {
+                Level = part.Level < whole.Level ? part.Level : whole.Level,
+                Rank = whole.Rank,
+                Acceptance = whole.Acceptance,
+                IsInBaseline = whole.IsInBaseline,
+            };
     }
 
-    private static IEnumerable<Finding> CreateStandaloneFindings(
-        List<CodeFinding> findings,
-        SystemModel system,
-        UseIndex uses,
-        PremiseAnswers answers
-    )
+    /// <param name="system">The system with its code findings.</param>
+    /// <param name="systemFindings">The findings of the system rules, of which a code finding can be a part.</param>
+    /// <param name="answers">The premises that the user has confirmed.</param>
+    internal static IEnumerable<Finding> Create(SystemModel system, IEnumerable<Finding> systemFindings, PremiseAnswers answers)
     {
+        var index = new SystemFindingIndex(system, systemFindings);
+        var uses = new UseIndex(system);
         var premises = new CodePremises(system);
         var mitigations = new CodeFindingMitigations(system, uses);
-        var groups = findings
-            .GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
-            .Select(g => g.OrderBy(f => f.Evidence.FirstOrDefault()?.At).ThenBy(f => f.Message, StringComparer.Ordinal));
+
+        // Parts get the last ordinals, so that they do not take the fingerprint of a finding in a stored baseline.
+        var groups = system
+            .CodeFindings.GroupBy(f => (f.RuleId, GetSubjectId(f), f.ProjectId))
+            .Select(group =>
+                group
+                    .OrderBy(f => f.Stated is null && index.FindWholes(f).Any())
+                    .ThenBy(f => f.Evidence.FirstOrDefault()?.At)
+                    .ThenBy(f => f.Message, StringComparer.Ordinal)
+            );
         foreach (var group in groups)
         {
             var number = 0;
@@ -149,9 +62,11 @@ public static class CodeRuleFindings
             {
                 var finding = CombineLocations(same);
                 var use = same.Select(uses.Find).MinBy(candidate => (candidate?.Usage, candidate?.Basis));
-                var created = CreateFinding(finding, SeverityPolicy.Decide(finding, use, mitigations), ++number) with
+                var wholes = same.SelectMany(index.FindWholes).DistinctBy(whole => whole.Fingerprint).ToList();
+                var created = CreateFinding(finding, SeverityPolicy.Decide(finding, use, mitigations, wholes), ++number) with
                 {
                     SubjectIds = [.. FindSubjectIds(finding, use, uses)],
+                    PartOf = wholes.Count == 0 ? null : [.. wholes.Select(whole => whole.Fingerprint)],
                 };
                 yield return PremisePolicy.Apply(
                     use is null ? created : AddUse(created, use, uses.FindMissingPackages(finding)),
@@ -162,6 +77,10 @@ public static class CodeRuleFindings
             }
         }
     }
+
+    /// <summary>Returns the name of the client, host or type that a finding is about.</summary>
+    internal static string GetName(CodeFinding code) =>
+        code.Properties.ClientClass ?? code.Properties.ClientName ?? new NodeId(code.NodeId).Name;
 
     /// <summary>Returns the dependency whose calls the finding counts, or else its host and all dependencies of its client.</summary>
     private static IEnumerable<string> FindSubjectIds(CodeFinding finding, FindingUse? use, UseIndex uses) =>

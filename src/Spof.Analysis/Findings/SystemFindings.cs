@@ -3,7 +3,7 @@ using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Runs all system rules, merges their findings with those of the code rules, and sorts them by severity.</summary>
+/// <summary>Runs all system rules, adds the findings of the code rules, and sorts them by severity.</summary>
 internal static class SystemFindings
 {
     public static ImmutableArray<Finding> FindInSystem(
@@ -19,11 +19,12 @@ internal static class SystemFindings
                 (target, finding) => SeverityPolicy.ApplyDeployment(finding, target.Index.Target)
             )
             .ToList();
+        found = AddConditions(system, found);
 
         return
         [
-            .. CodeRuleFindings
-                .Merge(system, AddConditions(system, found), answers)
+            .. found
+                .Concat(CodeRuleFindings.Create(system, found, answers))
                 .Select(AddTemplateValueEvidence)
                 .OrderByDescending(f => (f.Level, f.Stops.Length, f.CallPath?.EntryCount))
                 .ThenBy(f => f.Basis)

@@ -21,7 +21,16 @@ internal static class SeverityPolicy
     }
 
     /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
-    public static SeverityDecision Decide(CodeFinding finding, FindingUse? use, CodeFindingMitigations mitigations)
+    /// <param name="finding">The finding.</param>
+    /// <param name="use">How production uses its code; null if that does not matter.</param>
+    /// <param name="mitigations">Finds what limits its harm.</param>
+    /// <param name="wholes">The system findings that it is part of.</param>
+    public static SeverityDecision Decide(
+        CodeFinding finding,
+        FindingUse? use,
+        CodeFindingMitigations mitigations,
+        List<Finding> wholes
+    )
     {
         if (finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
         {
@@ -39,8 +48,11 @@ internal static class SeverityPolicy
             return new(FindingLevel.Warning, ["several instances already run"]);
         }
 
+        var minorWhole = wholes.MaxBy(whole => whole.Level) is { Level: FindingLevel.Note } note
+            ? $"it is part of a note about '{note.NodeName}'"
+            : null;
         return finding.Level == FindingLevel.Warning
-            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, use))
+            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, use) ?? minorWhole)
             : reported;
     }
 

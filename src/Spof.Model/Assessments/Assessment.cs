@@ -226,9 +226,6 @@ public sealed record Finding
     /// <summary>The largest number of characters in a <see cref="Message"/>. Lists belong in the other members.</summary>
     public const int MaxMessageLength = RuleMessage.MaxLength;
 
-    /// <summary>The key in <see cref="Properties"/> that marks the failure of a third party whose client does not retry.</summary>
-    public const string NoRetriesProperty = "hasNoRetries";
-
     /// <summary>The key in <see cref="Properties"/> that holds the <see cref="WeaknessKind"/> if a setting causes the outage.</summary>
     public const string CauseProperty = "cause";
 
@@ -243,6 +240,12 @@ public sealed record Finding
 
     /// <summary>The IDs of the components, or of the dependencies in code, under which reports list it; empty for a failure.</summary>
     public ImmutableArray<string> SubjectIds { get; init; } = [];
+
+    /// <summary>
+    /// For a code finding, the fingerprints of the system findings that it is part of, such as the failure of the server that its
+    /// client calls; null if there are none. Reports show them together, and accepting them accepts the part.
+    /// </summary>
+    public ImmutableArray<string>? PartOf { get; init; }
 
     /// <summary>The checks of other scanners that report the same problem. Results do not store them.</summary>
     [JsonIgnore]

@@ -36,6 +36,9 @@ public sealed record Baseline(
     /// </summary>
     public ImmutableArray<string>? UnreadHashes { get; init; } = [];
 
+    /// <summary>True for a file of an earlier version, in which a finding also stands for those that are <see cref="Finding.PartOf"/> it.</summary>
+    public bool OmitsParts { get; init; }
+
     /// <summary>The packages that the scan could and could not read.</summary>
     public PackageAvailability Packages { get; init; } = PackageAvailability.Empty;
 

@@ -90,7 +90,7 @@ public sealed record SharedName(SharedNameKind Kind, string Name, string NodeId,
 public sealed record FragmentHeader(string Repository, string Key, string Tool)
 {
     /// <summary>The fragment format version that this version of the tool writes.</summary>
-    public const int CurrentFormatVersion = 2;
+    public const int CurrentFormatVersion = 3;
 
     [JsonPropertyOrder(-1)]
     public required int FragmentVersion { get; init; }

@@ -39,7 +39,8 @@ public static class BaselineJson
             baseline.RetryingClients,
             baseline.Packages.Found,
             baseline.Packages.Missing,
-            baseline.WithoutPackages is { } withoutPackages ? ToDocument(withoutPackages) : null
+            baseline.WithoutPackages is { } withoutPackages ? ToDocument(withoutPackages) : null,
+            baseline.OmitsParts ? true : null
         );
 
     private static Baseline FromDocument(BaselineDocument document) =>
@@ -56,6 +57,7 @@ public static class BaselineJson
             Gaps = document.Gaps ?? [],
             RetryingClients = document.RetryingClients ?? [],
             UnreadHashes = document.UnreadHashes,
+            OmitsParts = document.OmitsParts ?? false,
             Packages = new(document.FoundPackages ?? [], document.MissingPackages ?? []),
             WithoutPackages = document.WithoutPackages is { } withoutPackages ? FromDocument(withoutPackages) : null,
         };
@@ -75,5 +77,6 @@ internal sealed record BaselineDocument(
     ImmutableArray<string>? RetryingClients = null,
     ImmutableArray<string>? FoundPackages = null,
     ImmutableArray<ProjectPackages>? MissingPackages = null,
-    BaselineDocument? WithoutPackages = null
+    BaselineDocument? WithoutPackages = null,
+    bool? OmitsParts = null
 );

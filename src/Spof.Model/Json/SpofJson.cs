@@ -11,7 +11,7 @@ namespace Spof.Model.Json;
 public static class SpofJson
 {
     /// <summary>The schema version. A reader rejects later major versions; minor versions only add members.</summary>
-    public const string SchemaVersion = "1.1";
+    public const string SchemaVersion = "1.2";
 
     /// <summary>The serializer options for single-line output.</summary>
     internal static readonly JsonSerializerOptions CompactOptions = CreateCompactOptions();

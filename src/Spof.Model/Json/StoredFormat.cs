@@ -29,7 +29,8 @@ internal sealed record StoredFormat(
         (First, AddRuleTraitsMigration.Apply),
     ];
 
-    public static StoredFormat Baseline { get; } = new("baseline version", new(3, 0), [(First, AddComponentsMigration.Apply)]);
+    public static StoredFormat Baseline { get; } =
+        new("baseline version", new(4, 0), [(First, AddComponentsMigration.Apply), (new(3, 0), OmittedPartsMigration.Apply)]);
 
     public static StoredFormat Result { get; } = new("schema version", Version.Parse(SpofJson.SchemaVersion), SystemMigrations);
 

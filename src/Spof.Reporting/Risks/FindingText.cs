@@ -13,7 +13,6 @@ internal static class FindingText
             finding.Statement,
             DescribeAffectedRoutes(finding),
             DescribePossibleLoss(finding.PossibleLoss, finding.Modes is [OperationMode.Start] ? "" : "more "),
-            finding.Properties.ContainsKey(Finding.NoRetriesProperty) ? "Its client does not retry." : null,
             DescribeCondition(finding),
             finding is { IsAccepted: false, Acceptance: { } expired }
                 ? $"Its acceptance expired on {expired.Until:yyyy-MM-dd}."

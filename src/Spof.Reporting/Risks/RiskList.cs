@@ -1,5 +1,3 @@
-using Spof.Analysis.Findings;
-
 namespace Spof.Reporting;
 
 /// <summary>Groups the open errors and warnings by their server and their cause.</summary>
@@ -12,18 +10,18 @@ internal sealed class RiskList
     {
         var describer = new RiskDescriber(assessment);
         var open = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).ToList();
-        var clients = FindClients(assessment, open);
-        var findings = open.Except(clients.SelectMany(same => same)).OrderBy(f => (f.IsInBaseline, -(int)f.Level)).ToList();
+        var parts = FindParts(assessment, open);
+        var findings = open.Except(parts.SelectMany(same => same)).OrderBy(f => (f.IsInBaseline, -(int)f.Level)).ToList();
         Func<Finding, (bool KeepsVariant, bool IsAlone)>[] groupings =
         [
-            finding => (true, clients.Contains(finding.Fingerprint)),
+            finding => (true, parts.Contains(finding.Fingerprint)),
             finding => (true, false),
             finding => (!finding.IsAboutFailure, false),
             finding => (false, false),
         ];
         var candidates = groupings.Select(grouping => GroupBy(findings, grouping));
         var groups = candidates.FirstOrDefault(grouping => grouping.Count <= MaxShown) ?? candidates.Last();
-        All = groups.ConvertAll(group => describer.Describe(group, group.SelectMany(finding => clients[finding.Fingerprint])));
+        All = groups.ConvertAll(group => describer.Describe(group, group.SelectMany(finding => parts[finding.Fingerprint])));
     }
 
     /// <summary>
@@ -47,21 +45,25 @@ internal sealed class RiskList
             : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join("; ", titles)}";
     }
 
-    /// <summary>Returns the findings about clients by the fingerprint of the failure of their server.</summary>
-    private static ILookup<string, Finding> FindClients(Assessment assessment, List<Finding> open)
+    /// <summary>Returns the clients of each server, and the parts of each finding, by the fingerprint of that finding.</summary>
+    private static ILookup<string, Finding> FindParts(Assessment assessment, List<Finding> open)
     {
         var findings = open.ToLookup(finding => finding.Fingerprint);
-        var separate =
+        var clients =
             from row in assessment.FailureModes.Rows
             from server in findings[row.Failure ?? ""]
             from client in row.Weaknesses.SelectMany(fingerprint => findings[fingerprint])
-            where client.Rule.Subject == RuleSubject.Client && client.IsInBaseline == server.IsInBaseline
-            select (Server: server, Client: client);
-        var merged = CodeRuleFindings.ListMergedClients(assessment).Where(pair => pair.Client.Level >= FindingLevel.Warning);
-        return separate
-            .Concat(merged)
-            .DistinctBy(pair => pair.Client)
-            .ToLookup(pair => pair.Server.Fingerprint, pair => pair.Client);
+            where client.Rule.Subject == RuleSubject.Client
+            select (Whole: server, Part: client);
+        var parts =
+            from part in open
+            from whole in (part.PartOf ?? []).SelectMany(fingerprint => findings[fingerprint])
+            select (Whole: whole, Part: part);
+        return parts
+            .Concat(clients)
+            .Where(pair => pair.Part.IsInBaseline == pair.Whole.IsInBaseline && pair.Part.Level <= pair.Whole.Level)
+            .DistinctBy(pair => pair.Part)
+            .ToLookup(pair => pair.Whole.Fingerprint, pair => pair.Part);
     }
 
     private static List<List<Finding>> GroupBy(

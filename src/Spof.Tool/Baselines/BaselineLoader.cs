@@ -32,7 +32,8 @@ internal sealed class BaselineLoader(
             var text = File.Exists(path)
                 ? StoredFile.ReadUtf8(path)
                 : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
-            return BaselineJson.Read(text) ?? BaselineBuilder.Build(SpofJson.Read(text));
+            return BaselineJson.Read(text)
+                ?? BaselineBuilder.Build(Analysis.Findings.CodeRuleFindings.RestoreParts(SpofJson.Read(text)));
         }
         catch (JsonException problem)
         {

@@ -16,13 +16,19 @@ public sealed class CodeRuleExampleTests
 
     [Theory]
     [MemberData(nameof(Rules))]
-    public async Task The_bad_example_raises_its_rule_once_for_each_mark(string rule)
+    public async Task The_bad_example_raises_its_rule_for_each_mark_at_the_documented_severity(string rule)
     {
         var example = ReadExample(rule, RuleExample.Bad);
 
         var diagnostics = await AnalyzeAsync(example);
 
         Assert.InRange(diagnostics.Count(d => d.Id == rule), Math.Max(1, example.MarkCount), int.MaxValue);
+
+        // The harness enables an opt-in rule as Info.
+        Assert.Equal(
+            RuleExample.ReadDefaultSeverity(GetPagePath(rule)).Replace("None", "Info"),
+            diagnostics.Where(d => d.Id == rule).Max(d => d.Severity).ToString()
+        );
     }
 
     [Theory]
@@ -34,12 +40,10 @@ public sealed class CodeRuleExampleTests
         Assert.DoesNotContain(diagnostics, d => d.Id == rule);
     }
 
+    private static string GetPagePath(string rule) => Checkout.GetPath("docs", "rules", rule + ".md");
+
     private static RuleExample ReadExample(string rule, string section) =>
-        RuleExample.Read(
-            Path.Combine(Checkout.GetPath("docs", "rules"), rule + ".md"),
-            Checkout.GetPath("tests", "SpofAnalyzers.Tests", "Docs", "Examples"),
-            section
-        );
+        RuleExample.Read(GetPagePath(rule), Checkout.GetPath("tests", "SpofAnalyzers.Tests", "Docs", "Examples"), section);
 
     private static Task<ImmutableArray<Diagnostic>> AnalyzeAsync(RuleExample example)
     {

@@ -73,6 +73,10 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
         return new RuleExample(files, blocks.Sum(block => Regex.Count(block, $"// {rule}")));
     }
 
+    /// <summary>Returns the first word of the default severity on a rule page: "Warning", "Info" or "None".</summary>
+    public static string ReadDefaultSeverity(string pagePath) =>
+        GetSeverityRegex().Match(File.ReadAllText(pagePath)).Groups["severity"].Value;
+
     private static string[] FindCodeBlocks(string page, string section)
     {
         var text = page.Split("\n## ").Single(part => part.StartsWith(section + "\n", StringComparison.Ordinal));
@@ -93,6 +97,9 @@ internal sealed partial record RuleExample(IReadOnlyDictionary<string, string> F
 
     [GeneratedRegex(@"^```\w*\n(?<code>.*?)\n```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex GetCodeBlockRegex();
+
+    [GeneratedRegex(@"\| Default severity \| (?<severity>\w+)")]
+    private static partial Regex GetSeverityRegex();
 
     [GeneratedRegex(@"^\[(?<section>bad|good)\] ?")]
     private static partial Regex GetConditionRegex();

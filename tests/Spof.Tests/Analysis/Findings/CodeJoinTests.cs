@@ -18,13 +18,13 @@ public sealed class CodeJoinTests
     >.Empty.Add("isThirdParty", "true");
 
     [Fact]
-    public void A_client_without_resilience_is_merged_into_the_finding_of_its_third_party()
+    public void A_client_without_resilience_is_part_of_the_finding_of_its_third_party()
     {
         var system = CreatePaymentSystem();
         system.CodeFindings.Add(CreateCodeFinding("SPOF3001", "host:pay.example.com", "pay.example.com"));
-        var finding = Assert.Single(system.Analyze().Findings);
-        Assert.Equal("SPOF7001", finding.RuleId);
-        Assert.Equal(CallSite, finding.Chain.Where(e => e.Layer == EvidenceLayer.Code).ElementAt(1));
+        var findings = system.Analyze().Findings;
+        Assert.Equal(["SPOF7001", "SPOF3001"], findings.Select(finding => finding.RuleId));
+        Assert.Equal(findings[0].Fingerprint, Assert.Single(findings[1].PartOf!.Value));
     }
 
     [Fact]

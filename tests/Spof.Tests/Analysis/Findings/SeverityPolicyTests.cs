@@ -159,7 +159,7 @@ public sealed class SeverityPolicyTests
         Describe(SeverityPolicy.Decide(new SeverityFacts(effect) { EntryPoint = Web with { Tier = tier } }));
 
     private static (FindingLevel Level, string Reasons) Decide(CodeFinding finding) =>
-        Describe(SeverityPolicy.Decide(finding, use: null, new CodeFindingMitigations(Shop, new(Shop))));
+        Describe(SeverityPolicy.Decide(finding, use: null, new CodeFindingMitigations(Shop, new(Shop)), wholes: []));
 
     private static (FindingLevel Level, string Reasons) Describe(SeverityDecision decision) =>
         (decision.Level, string.Join("; ", decision.Reasons));

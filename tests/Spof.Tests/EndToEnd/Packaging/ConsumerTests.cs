@@ -118,6 +118,7 @@ public sealed class ConsumerTests(ConsumerBuild build)
     [InlineData("Plain", "note", "warning", "note")]
     [InlineData("None", null, null, null)]
     [InlineData("Minimal", null, "warning", "note")]
+    [InlineData("MinimalAsErrors", null, "error", "note")]
     [InlineData("Recommended", "warning", "warning", "note")]
     [InlineData("Strict", "warning", "warning", "warning")]
     [InlineData("StrictErrors", "error", "error", "error")]

@@ -89,11 +89,12 @@ internal static class Consumers
         },
         CreatePresetConsumer("None", "none"),
         CreatePresetConsumer("Minimal", "minimal"),
-        CreatePresetConsumer(
-            "Recommended",
-            "recommended",
-            (".editorconfig", "[*.cs]\ndotnet_analyzer_diagnostic.category-Reliability.severity = error\n")
-        ),
+        CreatePresetConsumer("Minimal", "minimal") with
+        {
+            Name = "MinimalAsErrors",
+            Properties = "<SpofAnalysisMode>minimal</SpofAnalysisMode><TreatWarningsAsErrors>true</TreatWarningsAsErrors>",
+        },
+        CreatePresetConsumer("Recommended", "recommended"),
         CreatePresetConsumer("Strict", "Strict"),
         CreatePresetConsumer("StrictErrors", "strict-errors"),
         CreatePresetConsumer(

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
 using SpofAnalyzers.Rules;
 
@@ -40,13 +41,11 @@ public sealed class PresetTests(PackedPackage package) : PackageTestBase(package
     private static readonly Dictionary<string, Func<DiagnosticDescriptor, string?>> Presets = new(StringComparer.Ordinal)
     {
         ["none"] = _ => "none",
-        ["minimal"] = rule => Flagships.Contains(rule.Id) ? "default" : "none",
+        ["minimal"] = rule => Flagships.Contains(rule.Id) ? null : "none",
         ["default"] = _ => null,
-        // "default" keeps the severity that the rule chooses for each diagnostic and exempts the rule from a category-wide
-        // setting.
         ["recommended"] = rule =>
             Recommended.Contains(rule.Id) ? "warning"
-            : rule.IsEnabledByDefault ? "default"
+            : rule.IsEnabledByDefault ? null
             : "none",
         ["strict"] = rule => rule.IsEnabledByDefault ? "warning" : "none",
         ["strict-errors"] = rule => rule.IsEnabledByDefault ? "error" : "none",
@@ -68,9 +67,49 @@ public sealed class PresetTests(PackedPackage package) : PackageTestBase(package
         );
     }
 
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void Warnings_as_errors_applies_to_every_warning_of_a_mode(string name)
+    {
+        var path = Path.Combine(Package.GetContentFolder("SpofAnalyzers"), "build", "presets", name + ".globalconfig");
+        var preset = AnalyzerConfigSet.Create(new[] { AnalyzerConfig.Parse(File.ReadAllText(path), path) });
+        var lenient = new CSharpCompilationOptions(OutputKind.ConsoleApplication).WithSyntaxTreeOptionsProvider(
+            new GlobalSeverities(preset.GlobalConfigOptions.TreeOptions)
+        );
+        var strict = lenient.WithGeneralDiagnosticOption(ReportDiagnostic.Error);
+
+        Assert.Equal(
+            GetSeverities(lenient).Select(r => r is (var id, DiagnosticSeverity.Warning) ? (id, DiagnosticSeverity.Error) : r),
+            GetSeverities(strict)
+        );
+
+        static IEnumerable<(string Id, DiagnosticSeverity Severity)> GetSeverities(CSharpCompilationOptions options) =>
+            CompilationWithAnalyzers
+                .GetEffectiveDiagnostics(
+                    Rules.Select(rule => Diagnostic.Create(rule, Location.None)),
+                    CSharpCompilation.Create("Shop", options: options)
+                )
+                .Select(diagnostic => (diagnostic.Id, diagnostic.Severity));
+    }
+
     [Fact]
     public void The_flagship_rules_exist_and_warn() =>
         Assert.All(Flagships, id =>
             Assert.Contains(Rules, r => r.Id == id && r.IsEnabledByDefault && r.DefaultSeverity == DiagnosticSeverity.Warning)
         );
+
+    private sealed class GlobalSeverities(IReadOnlyDictionary<string, ReportDiagnostic> severities) : SyntaxTreeOptionsProvider
+    {
+        public override GeneratedKind IsGenerated(SyntaxTree tree, CancellationToken cancellationToken) => GeneratedKind.Unknown;
+
+        public override bool TryGetDiagnosticValue(
+            SyntaxTree tree,
+            string id,
+            CancellationToken token,
+            out ReportDiagnostic severity
+        ) => TryGetGlobalDiagnosticValue(id, token, out severity);
+
+        public override bool TryGetGlobalDiagnosticValue(string id, CancellationToken token, out ReportDiagnostic severity) =>
+            severities.TryGetValue(id, out severity);
+    }
 }

@@ -72,7 +72,7 @@ public sealed class ResultSchemaTests
             schema.Validate(json.Replace("\"phase\": \"request\"", "\"phase\": \"sometimes\"", StringComparison.Ordinal))
         );
         Assert.NotEmpty(
-            schema.Validate(json.Replace("\"schemaVersion\": \"1.1\"", "\"schemaVersion\": 1", StringComparison.Ordinal))
+            schema.Validate(json.Replace("\"schemaVersion\": \"1.2\"", "\"schemaVersion\": 1", StringComparison.Ordinal))
         );
     }
 }

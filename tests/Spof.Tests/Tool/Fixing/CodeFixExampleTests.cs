@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Spof.Tool.Tests.Commands;
+using Spof.Tool.Tests.Docs;
 using SpofAnalyzers.Tests.Docs;
 
 namespace Spof.Tool.Tests.Fixing;
@@ -43,53 +44,13 @@ public sealed class CodeFixExampleTests
 
     private static string[] GetArguments(string rule) => ["fix", rule, "--notes", "--unsafe"];
 
-    /// <summary>Returns the "Bad" example of the rule page, or a program from this project if the fix does not apply to it.</summary>
-    private static IReadOnlyDictionary<string, string> ReadExample(string rule)
-    {
-        var program = Checkout.GetPath("tests", "Spof.Tests", "Tool", "Fixing", "Examples", rule + ".txt");
-        if (File.Exists(program))
-        {
-            return new Dictionary<string, string> { ["Program.cs"] = File.ReadAllText(program) };
-        }
-
-        var page = Checkout.GetPath("docs", "rules", rule + ".md");
-        var templates = Checkout.GetPath("tests", "SpofAnalyzers.Tests", "Docs", "Examples");
-        return RuleExample.Read(page, templates, RuleExample.Bad).Files;
-    }
-
-    /// <summary>Creates a project with the example of a rule. It references all bundled libraries.</summary>
+    /// <summary>Creates a project with the "Bad" example of the rule page, or with a program to which the fix applies.</summary>
     private static FixFolder CreateExample(string rule)
     {
-        var references = File.ReadLines(Path.Join(AppContext.BaseDirectory, "libraries", "index.txt"))
-            .Select(line => $"""<PackageReference Include="{line.Split('\t')[0]}" />""")
-            .ToHashSet();
-        var folder = new FixFolder();
-        foreach (var (path, text) in ReadExample(rule))
-        {
-            if (Path.GetExtension(path) == ".library")
-            {
-                var name = Path.GetFileNameWithoutExtension(path);
-                folder.Add($"{name}/Api.cs", text).Add($"{name}/{name}.csproj", CreateProject("Microsoft.NET.Sdk", []));
-                references.Add($"""<ProjectReference Include="../{name}/{name}.csproj" />""");
-            }
-            else
-            {
-                folder.Add($"Shop/{path}", text);
-            }
-        }
-
-        folder.Add(".editorconfig", $"[*.cs]\ndotnet_diagnostic.{rule}.severity = warning\n");
-        return folder.Add("Shop/Shop.csproj", CreateProject("Microsoft.NET.Sdk.Web", references));
+        var program = Checkout.GetPath("tests", "Spof.Tests", "Tool", "Fixing", "Examples", rule + ".txt");
+        var files = File.Exists(program)
+            ? new Dictionary<string, string> { ["Program.cs"] = File.ReadAllText(program) }
+            : ExampleProject.ReadFiles(rule, RuleExample.Bad);
+        return ExampleProject.Create(files).Add(".editorconfig", $"[*.cs]\ndotnet_diagnostic.{rule}.severity = warning\n");
     }
-
-    private static string CreateProject(string sdk, IEnumerable<string> references) =>
-        $"""
-            <Project Sdk="{sdk}">
-              <PropertyGroup>
-                <TargetFramework>net11.0</TargetFramework>
-                <ImplicitUsings>enable</ImplicitUsings>
-              </PropertyGroup>
-              <ItemGroup>{string.Concat(references)}</ItemGroup>
-            </Project>
-            """;
 }

@@ -22,8 +22,8 @@ public sealed class ProgramFixTests
                 $"builder.Services.{registration};",
                 """app.MapGet("/", () => 1);""",
                 job,
-                "Quartz",
-                "Quartz.Extensions.DependencyInjection"
+                "Quartz@3.15.1",
+                "Quartz.Extensions.DependencyInjection@3.15.1"
             )
             .AddUsings("desk", "Quartz")
             .Deploy("desk", 1);

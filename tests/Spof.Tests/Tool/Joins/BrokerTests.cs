@@ -279,7 +279,7 @@ public sealed class BrokerTests
 
     [Theory]
     [InlineData("true", "")]
-    [InlineData("false", "SPOF7001")]
+    [InlineData("false", "SPOF2015 SPOF7001")]
     public async Task The_default_queue_type_of_a_broker_applies_to_durable_queues(string isDurable, string rules)
     {
         var scan = await CreatePublisher(

@@ -99,16 +99,9 @@ public sealed class CommandConsistencyTests
             using var comment = new StringWriter();
             new MarkdownReport(assessment, new RunContext("1.0")).WriteSummary(comment);
             var risks = new RiskList(assessment).All;
-            var merged = Spof
-                .Analysis.Findings.CodeRuleFindings.ListMergedClients(assessment)
-                .Select(pair => pair.Client.Fingerprint);
             Assert.Equal(
                 assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).Select(f => f.Fingerprint).Order(),
-                risks
-                    .SelectMany(risk => risk.Findings.Concat(risk.Others))
-                    .Select(f => f.Fingerprint)
-                    .Where(id => !merged.Contains(id))
-                    .Order()
+                risks.SelectMany(risk => risk.Findings.Concat(risk.Others)).Select(f => f.Fingerprint).Order()
             );
             Assert.Matches(risks.Count == 0 ? @"^(?!.*\d risk)" : $@"\b{risks.Count} risk", GetScreen(assessment)[0]);
             foreach (var (level, word) in new[] { (FindingLevel.Error, "error"), (FindingLevel.Warning, "warning") })
