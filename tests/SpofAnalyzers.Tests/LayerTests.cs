@@ -14,6 +14,7 @@ public sealed partial class LayerTests
         "Flow",
         "State",
         "Resilience",
+        "Failures",
         "Connections",
         "Clients",
         "Health",

@@ -31,6 +31,7 @@ internal static class FindingKeys
     public const string IsInstanceId = "isInstanceId";
     public const string IsMinorWithReplicas = "isMinorWithReplicas";
     public const string UsesDefaultKeys = "defaultKeys";
+    public const string EndsProcess = "endsProcess";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";
     public const string Instances = "instances";

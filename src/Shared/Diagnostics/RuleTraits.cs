@@ -47,6 +47,9 @@ enum RuleSubject
 
     /// <summary>A difference from the baseline.</summary>
     Change,
+
+    /// <summary>What one failed call leaves behind, whichever server it has called.</summary>
+    Outcome,
 }
 
 /// <summary>Specifies how production must use the code of a finding for it to matter.</summary>

@@ -127,7 +127,11 @@ public static class CodeRuleFindings
     private static ImmutableArray<Evidence> SelectKeyEvidence(CodeFinding code) =>
         code switch
         {
-            { IsReplicated: true } => [code.Evidence[0], code.Evidence[^1]],
+            { IsReplicated: true } or { Rule.Subject: RuleSubject.Outcome, Evidence.Length: > 1 } =>
+            [
+                code.Evidence[0],
+                code.Evidence[^1],
+            ],
             { Evidence: [{ Layer: not EvidenceLayer.Code } setting, ..] } =>
             [
                 setting,

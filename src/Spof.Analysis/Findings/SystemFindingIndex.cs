@@ -2,7 +2,7 @@ namespace Spof.Analysis.Findings;
 
 /// <summary>
 /// Finds the system findings that a code finding is part of: the failure of the third party that its client calls, or the
-/// finding about the same line of startup code, of a probe or of a queue. Reports show such findings together.
+/// finding about the same line of startup code, of a probe, of a queue or of a crash. Reports show such findings together.
 /// </summary>
 internal sealed class SystemFindingIndex
 {
@@ -36,6 +36,12 @@ internal sealed class SystemFindingIndex
         if (code is { Rule.Use: RequiredUse.FailingCall, Properties.CallsThirdParty: true })
         {
             return _byThirdParty[code.NodeId];
+        }
+
+        if (code.Properties.EndsProcess)
+        {
+            return _byLine[code.Evidence[^1].At with { Column = 1 }]
+                .Where(finding => finding.Properties.Cause == nameof(WeaknessKind.UnhandledException));
         }
 
         return code.Evidence.FirstOrDefault(evidence => evidence.Layer == EvidenceLayer.Code) is { } first

@@ -16,6 +16,8 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             { Mitigation: { } mitigation } => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
+            { Properties.EndsProcess: true } when ServesRoutes(finding) == false =>
+                "its process serves no route, so it can exit and restart",
             { Properties.IsHardCoded: true } => FindForAddress(finding),
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
                 when use is not null && IsMarginal(finding, use) => MarginalUse.Reason,
@@ -30,6 +32,19 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
                 "the deployment was not read, so no probe is known",
             _ => null,
         };
+
+    /// <summary>Returns whether a program that contains a finding serves more than probes; null if that is unknown.</summary>
+    public bool? ServesRoutes(CodeFinding finding)
+    {
+        var entries = uses.GetPrograms(finding).SelectMany(program => program.Entries).Select(entry => entry.Kind).ToHashSet();
+        if (entries.Overlaps([EntryKind.Route, EntryKind.GrpcMethod, EntryKind.HubMethod]))
+        {
+            return true;
+        }
+
+        // Middleware, a proxy and a library can serve requests without a route in the code.
+        return entries.Contains(EntryKind.Health) && !entries.Contains(EntryKind.Other) ? false : null;
+    }
 
     /// <summary>A hard-coded host matters if a server or worker calls it without a fallback.</summary>
     private string? FindForAddress(CodeFinding finding)

@@ -48,6 +48,15 @@ internal static class SeverityPolicy
             return new(FindingLevel.Warning, ["several instances already run"]);
         }
 
+        if (finding is { Rule.Subject: RuleSubject.Outcome, Level: FindingLevel.Warning })
+        {
+            var outcome =
+                finding.Properties.EndsProcess && mitigations.ServesRoutes(finding) == true
+                    ? new(FindingLevel.Error, ["one failed call ends a process that serves routes"])
+                    : reported;
+            return outcome.Limit(FindingLevel.Note, mitigations.Find(finding, use));
+        }
+
         var minorWhole = wholes.MaxBy(whole => whole.Level) is { Level: FindingLevel.Note } note
             ? $"it is part of a note about '{note.NodeName}'"
             : null;

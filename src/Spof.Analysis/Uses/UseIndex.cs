@@ -25,6 +25,9 @@ internal sealed class UseIndex
     /// <summary>Returns false if no analyzed program references a project, so that nothing is known about its callers.</summary>
     public bool IsInProgram(string projectId) => _programsByProjectId.Contains(projectId);
 
+    /// <summary>Returns the programs that contain the code of a finding.</summary>
+    public IEnumerable<CodeProject> GetPrograms(CodeFinding finding) => _programsByProjectId[finding.ProjectId];
+
     /// <summary>Returns whether production makes the use that the rule of a finding requires; null if it requires none.</summary>
     public FindingUse? Find(CodeFinding finding)
     {

@@ -65,7 +65,14 @@ internal sealed class OptionsResolver(CallGraph graph)
         var type = accessor.Arguments[0];
         var name = call.Name == "Get" ? call[0] : new Constant("");
         var creationScope = scope.WithCallbackMode();
-        if (accessor.Name != SnapshotInterfaceName)
+        if (accessor.Name == "IOptionsMonitor")
+        {
+            creationScope = creationScope.WithMaxStrength(
+                CallDependencyStrength.Unknown,
+                "it is used when the options are first read, and the monitor keeps a failure"
+            );
+        }
+        else if (accessor.Name != SnapshotInterfaceName)
         {
             creationScope = creationScope.WithMaxStrength(
                 CallDependencyStrength.Start,

@@ -59,6 +59,9 @@ public static class FindingProperties
         /// <summary>True for a host name that only a new build can change.</summary>
         public bool IsHardCoded => properties.ContainsKey(FindingKeys.IsHardCoded);
 
+        /// <summary>True if one failed call ends the process.</summary>
+        public bool EndsProcess => properties.ContainsKey(FindingKeys.EndsProcess);
+
         /// <summary>True in a console program or a library that no server loads. A build does not analyze that code.</summary>
         public bool IsOutsideServer => properties.ContainsKey(FindingKeys.IsOutsideServer);
 

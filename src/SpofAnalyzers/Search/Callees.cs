@@ -9,6 +9,9 @@ internal sealed class Callees
     private readonly ConcurrentDictionary<ISymbol, INamedTypeSymbol?> _implementations = new(
         CrossCompilationSymbolComparer.Instance!
     );
+    private readonly ConcurrentDictionary<ISymbol, List<INamedTypeSymbol>> _subtypes = new(
+        CrossCompilationSymbolComparer.Instance!
+    );
 
     private Callees(FactContext context) => _context = context;
 
@@ -105,6 +108,53 @@ internal sealed class Callees
             .OfType<INamedTypeSymbol>()
             .ToList();
     }
+
+    /// <summary>Returns the methods that override or implement a method which is declared in source.</summary>
+    public IEnumerable<IMethodSymbol> FindOverrides(IMethodSymbol method, CancellationToken cancellationToken)
+    {
+        var subtypes = FlowSearch.CreateAcrossMethods([method.ContainingType.OriginalDefinition], type =>
+            type.DeclaringSyntaxReferences.IsEmpty ? [] : GetSubtypes(type, cancellationToken)
+        );
+        var found =
+            method.ContainingType.TypeKind == TypeKind.Interface
+                ? subtypes.GetNodes().Select(type => FindImplementation(type, method.ConstructedFrom))
+                : [];
+        var overrides = subtypes
+            .GetNodes()
+            .Skip(1)
+            .SelectMany(type => type.GetMembers(method.Name))
+            .Where(member =>
+                Callers.GetDispatchTargets(member).Contains(method.OriginalDefinition, CrossCompilationSymbolComparer.Instance)
+            );
+        return found.Concat(overrides).OfType<IMethodSymbol>().Distinct<IMethodSymbol>(CrossCompilationSymbolComparer.Instance);
+    }
+
+    /// <summary>Returns the methods that a mediator runs for a request or notification.</summary>
+    public IEnumerable<IMethodSymbol> FindHandlers(
+        ITypeSymbol? request,
+        MediatorModel mediator,
+        CancellationToken cancellationToken
+    )
+    {
+        string[] contracts = [.. mediator.Handlers, .. mediator.NotificationHandlers];
+        var trees = request is { DeclaringSyntaxReferences.IsEmpty: false }
+            ? _context
+                .Sources.GetCompilationsThatCanReference(request)
+                .SelectMany(c => FileWordFilter.FindFiles(c, request.Name, cancellationToken))
+            : [];
+        return from tree in trees
+            from name in IdentifierSearch.FindCandidates(request!.Name, tree, cancellationToken)
+            let declaration = name.FirstAncestorOrSelf<BaseListSyntax>()?.Parent
+            where declaration is not null
+            let type = _context.GetSemanticModel(tree).GetDeclaredSymbol(declaration, cancellationToken) as INamedTypeSymbol
+            where type?.AllInterfaces.Any(contract => contracts.Any(contract.HasFullName)) == true
+            from method in mediator.HandlerMethods.SelectMany(handler => type.GetMembers(handler)).OfType<IMethodSymbol>()
+            where method.Parameters.FirstOrDefault()?.Type.Name == request!.Name
+            select method;
+    }
+
+    private List<INamedTypeSymbol> GetSubtypes(INamedTypeSymbol type, CancellationToken cancellationToken) =>
+        _subtypes.GetOrAdd(type, _ => FindImplementations(type, cancellationToken));
 
     /// <summary>The caller's project may have another symbol for the interface method than the project of the class.</summary>
     private static IMethodSymbol? FindImplementation(INamedTypeSymbol type, IMethodSymbol method)

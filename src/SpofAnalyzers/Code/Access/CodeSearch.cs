@@ -29,6 +29,9 @@ internal enum CodeSearchKind
 
     /// <summary>The names that relate to HTTP clients, given a list of aliases of <c>HttpClient</c>.</summary>
     HttpWithAliases,
+
+    /// <summary>The loops, callbacks and members at which a failed call can outlast an outage.</summary>
+    FailureAnchor,
 }
 
 /// <summary>A syntactic search that can be repeated in another version of a file.</summary>

@@ -23,6 +23,9 @@ internal sealed record FailedCallResult(CallOutcome Outcome)
     /// <summary>The catch clauses around the call that run, innermost first.</summary>
     public IReadOnlyList<ICatchClauseOperation> Handlers { get; init; } = [];
 
+    /// <summary>The full names of the exceptions that the function throws on every path; null if a path returns.</summary>
+    public IReadOnlyList<string>? ThrownTypes { get; init; }
+
     /// <summary>True if the function makes the call again.</summary>
     public bool IsRepeated { get; init; }
 

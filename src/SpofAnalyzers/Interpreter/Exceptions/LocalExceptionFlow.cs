@@ -154,10 +154,18 @@ internal sealed class LocalExceptionFlow
             return new(outcome)
             {
                 Handlers = handlers,
+                ThrownTypes = GetThrownTypes(scenario),
                 IsRepeated = scenario.IsRepeated,
                 IsEndless = scenario is { IsRepeated: true, Exits.Count: 0 },
                 FallbackResult = GetResultThatSignalsFailure(scenario),
             };
+        }
+
+        private static List<string>? GetThrownTypes(FailureScenario scenario)
+        {
+            var thrown = scenario.Exits.Select(exit => exit.Value).OfType<ThrownException>().ToList();
+            var names = thrown.SelectMany(exception => exception.Types, (_, type) => type.Symbol.ToDisplayString());
+            return thrown.Count == scenario.Exits.Count ? [.. names.Distinct().DefaultIfEmpty("System.Exception")] : null;
         }
 
         /// <summary>Constructors have no limit, because a base class often stores whether a result is a failure.</summary>

@@ -81,8 +81,11 @@ internal sealed class ResultIntrinsics : IIntrinsic
         || (name == "Result" && value is ErrorValue);
 
     /// <summary>Returns true for a call that ends the process or stops its host.</summary>
-    public static bool EndsProcess(EvaluatedCall call) =>
-        call is { Name: "Exit" or "FailFast", ReceiverType.Name: "Environment" } or { Name: "StopApplication" };
+    public static bool EndsProcess(EvaluatedCall call) => EndsProcess(call.ReceiverType?.Name, call.Name);
+
+    /// <inheritdoc cref="EndsProcess(EvaluatedCall)"/>
+    public static bool EndsProcess(string? type, string method) =>
+        (type, method) is ("Environment", "Exit" or "FailFast") or (_, "StopApplication");
 
     public Value? Evaluate(EvaluatedCall call, CallScope scope)
     {

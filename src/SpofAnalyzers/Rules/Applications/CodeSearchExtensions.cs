@@ -1,3 +1,4 @@
+using SpofAnalyzers.Failures;
 using SpofAnalyzers.Resilience;
 
 namespace SpofAnalyzers.Rules;
@@ -18,6 +19,7 @@ internal static class CodeSearchExtensions
             CodeSearchKind.Registration => FileWordFilter.Get(tree, cancellationToken).GetRegistrationPositions(),
             CodeSearchKind.Http => HttpMentions.Get(tree, cancellationToken).AllPositions,
             CodeSearchKind.HttpWithAliases => HttpMentions.Get(tree, search.Text.Split(' '), cancellationToken).AllPositions,
+            CodeSearchKind.FailureAnchor => GetPositions(FailureAnchors.Find(tree, cancellationToken)),
             _ => [],
         };
 

@@ -50,13 +50,18 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
             context.RegisterSymbolAction(dispatcher.AnalyzeType, SymbolKind.NamedType);
         }
 
+        if (table.FileRules.Count > 0)
+        {
+            context.RegisterSemanticModelAction(dispatcher.AnalyzeFile);
+        }
+
         if (table.SettingsRules.Count > 0)
         {
             context.RegisterAdditionalFileAction(dispatcher.AnalyzeSettings);
         }
     }
 
-    /// <summary>Schedules the rules that match each operation, type and configuration file.</summary>
+    /// <summary>Schedules the rules that match each operation, type, file and configuration file.</summary>
     private sealed class RuleDispatcher(RuleTable table, FactContext facts, RuleScheduler scheduler)
     {
         public void AnalyzeOperation(OperationAnalysisContext context)
@@ -99,6 +104,16 @@ public abstract class CatalogAnalyzer : SpofAnalyzer
 
             void Schedule(RuleScheduler.RuleAction action) =>
                 scheduler.Schedule(action, context.ReportDiagnostic, context.CancellationToken);
+        }
+
+        public void AnalyzeFile(SemanticModelAnalysisContext context)
+        {
+            var tree = context.SemanticModel.SyntaxTree;
+            scheduler.Schedule(
+                token => table.FileRules.SelectMany(rule => rule.AnalyzeFile(tree, facts, token)),
+                context.ReportDiagnostic,
+                context.CancellationToken
+            );
         }
 
         public void AnalyzeSettings(AdditionalFileAnalysisContext context)

@@ -89,7 +89,10 @@ internal static class CatalogRuleRunner
         cancellationToken.ThrowIfCancellationRequested();
         var table = GetRuleTable(context);
         return FindOperationChecks(table, tree, context, cancellationToken)
-            .Concat(FindTypeChecks(table, tree, context, cancellationToken));
+            .Concat(FindTypeChecks(table, tree, context, cancellationToken))
+            .Concat(
+                table.FileRules.Select(rule => new RuleCheck(rule, () => rule.AnalyzeFile(tree, context, cancellationToken)))
+            );
     }
 
     private static RuleTable GetRuleTable(FactContext context) => context.GetOrCreate(CreateRuleTable);

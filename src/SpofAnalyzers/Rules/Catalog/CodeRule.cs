@@ -101,6 +101,17 @@ internal abstract class TypeRule(DiagnosticDescriptor descriptor) : CodeRule(des
     public abstract RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken);
 }
 
+/// <summary>Represents a rule that finds its own starting points in the syntax of a file.</summary>
+internal abstract class FileRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
+{
+    /// <summary>Returns the findings that are located in a file. A null item stands for no finding.</summary>
+    public abstract IEnumerable<RuleFinding?> AnalyzeFile(
+        SyntaxTree tree,
+        FactContext context,
+        CancellationToken cancellationToken
+    );
+}
+
 /// <summary>Represents a rule that analyzes the values of one configuration file.</summary>
 internal abstract class SettingsRule(DiagnosticDescriptor descriptor) : CodeRule(descriptor)
 {

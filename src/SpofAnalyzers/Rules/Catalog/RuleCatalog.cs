@@ -67,6 +67,7 @@ internal static class RuleCatalog
         new DevelopmentOnlyHealthEndpointRule(),
         new RemoteLivenessCheckRule(),
         new WorkerStopsHostRule(),
+        new BackgroundWorkEndsRule(),
     ];
 
     public static RuleTraits GetTraits(string ruleId) => All.First(rule => rule.Descriptor.Id == ruleId).Traits;

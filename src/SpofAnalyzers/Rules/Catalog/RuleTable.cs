@@ -16,10 +16,13 @@ internal sealed class RuleTable
         _assignments = IndexByName(operations, r => r.AssignedMemberNames.Union(r.GetModeledAssignments(models)));
         _rulesByBaseType = IndexByName(rules.OfType<TypeRule>(), r => r.BaseTypeNames);
         FactRules = [.. rules.OfType<FactRule>()];
+        FileRules = [.. rules.OfType<FileRule>()];
         SettingsRules = [.. rules.OfType<SettingsRule>()];
     }
 
     public IReadOnlyList<FactRule> FactRules { get; }
+
+    public IReadOnlyList<FileRule> FileRules { get; }
 
     public IReadOnlyList<SettingsRule> SettingsRules { get; }
 

@@ -21,25 +21,6 @@ public sealed class BackgroundUseTests
         """;
 
     [Theory]
-    [InlineData("builder.Services.AddHostedService<Poller>();", true)]
-    [InlineData("", false)]
-    public async Task A_loop_that_stops_the_host_is_reported_if_the_program_runs_it(string registration, bool isReported)
-    {
-        const string Poller = """
-            class Poller(HttpClient http) : BackgroundService
-            {
-                protected override async Task ExecuteAsync(CancellationToken stop)
-                {
-                    while (!stop.IsCancellationRequested) await http.GetAsync("https://levels.contoso.com", stop);
-                }
-            }
-            """;
-        var system = new SmallSystem().AddProgram("desk", registration, """app.MapGet("/", () => 1);""", Poller);
-
-        Assert.Equal(isReported, await system.GetFindingAsync("SPOF5009") is { Level: >= FindingLevel.Warning });
-    }
-
-    [Theory]
     [InlineData("() => 1", false)]
     [InlineData("""(IDistributedCache cache) => cache.GetStringAsync("a")""", true)]
     public async Task The_cache_of_a_hosted_service_takes_down_only_routes_that_call_it(string handler, bool isError)

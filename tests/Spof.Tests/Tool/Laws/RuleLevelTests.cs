@@ -60,13 +60,14 @@ public sealed class RuleLevelTests
     [MemberData(nameof(Rules))]
     public async Task A_scan_reports_the_bad_example_at_the_documented_level(string rule)
     {
-        var documented = RuleExample.ReadDefaultSeverity(Checkout.GetPath("docs", "rules", rule + ".md"));
+        var page = Checkout.GetPath("docs", "rules", rule + ".md");
         using var folder = ExampleProject.Create(ExampleProject.ReadFiles(rule, RuleExample.Bad));
 
         var findings = await FindAsync(folder, rule);
 
-        var expected = documented switch
+        var expected = RuleExample.ReadDefaultSeverity(page) switch
         {
+            _ when File.ReadAllText(page).Contains("; in a scan, an error if", StringComparison.Ordinal) => FindingLevel.Error,
             "Warning" => FindingLevel.Warning,
             "Info" => FindingLevel.Note,
             _ => FindingLevel.None,

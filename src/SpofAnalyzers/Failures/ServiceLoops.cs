@@ -1,0 +1,129 @@
+namespace SpofAnalyzers.Failures;
+
+/// <summary>
+/// Recognizes service loops: those that are meant to run for as long as the process does. A loop over pages, rows or attempts is
+/// not one.
+/// </summary>
+internal sealed class ServiceLoops(FactContext context, CancellationToken cancellationToken)
+{
+    /// <summary>Returns true for a service loop that no other one of its function contains.</summary>
+    public bool IsOutermost(IOperation operation) =>
+        IsServiceLoop(operation)
+        && !operation
+            .GetAncestors()
+            .TakeWhile(outer => outer is not (IAnonymousFunctionOperation or ILocalFunctionOperation))
+            .Any(IsServiceLoop);
+
+    /// <summary>Returns true if a method has a service loop, also in one of its lambdas.</summary>
+    public bool IsIn(IMethodSymbol method) =>
+        Callees.Get(context).FindBody(method, cancellationToken).Descendants().Any(IsServiceLoop);
+
+    /// <summary>Returns false if syntax alone shows that a statement is no service loop.</summary>
+    public static bool MayBeServiceLoop(SyntaxNode node) =>
+        node switch
+        {
+            WhileStatementSyntax loop => MayBeOpenEnded(loop.Condition),
+            DoStatementSyntax loop => MayBeOpenEnded(loop.Condition),
+            ForStatementSyntax loop => loop.Condition is null || MayBeOpenEnded(loop.Condition),
+            CommonForEachStatementSyntax loop => loop.AwaitKeyword != default
+                || (
+                    loop.Expression is InvocationExpressionSyntax call
+                    && SyntaxNameIndex.GetSimpleName(call) == "GetConsumingEnumerable"
+                ),
+            _ => false,
+        };
+
+    /// <summary>Returns the <c>break</c> and <c>return</c> statements in some code that leave a loop.</summary>
+    public static IEnumerable<IOperation> FindExits(IOperation code, ILoopOperation loop) =>
+        code.GetOperationsInSameFunction()
+            .Where(operation =>
+                operation.Kind is OperationKind.Return or OperationKind.YieldBreak
+                || (operation is IBranchOperation branch && SymbolEqualityComparer.Default.Equals(branch.Target, loop.ExitLabel))
+            );
+
+    private static bool MayBeOpenEnded(ExpressionSyntax condition) =>
+        !condition.DescendantNodesAndSelf(node => node is BinaryExpressionSyntax).Any(IsComparisonOfOrder);
+
+    private static bool IsComparisonOfOrder(SyntaxNode node) =>
+        node.Kind()
+            is SyntaxKind.LessThanExpression
+                or SyntaxKind.LessThanOrEqualExpression
+                or SyntaxKind.GreaterThanExpression
+                or SyntaxKind.GreaterThanOrEqualExpression;
+
+    private bool IsServiceLoop(IOperation operation)
+    {
+        if (operation is not ILoopOperation loop || !MayBeServiceLoop(loop.Syntax))
+        {
+            return false;
+        }
+
+        var head = loop switch
+        {
+            IWhileLoopOperation conditional => conditional.Condition,
+            IForLoopOperation counted => counted.Condition,
+            _ => (loop as IForEachLoopOperation)?.Collection,
+        };
+        var waits = head is not null && (WaitsForWork(head) || (loop is IForEachLoopOperation && IsEndlessSequence(head)));
+        return (waits || loop.IsInfiniteLoop() || (head is not null && loop is not IForEachLoopOperation && IsShutdownTest(head)))
+            && !EndsWhenDone(loop, waits);
+    }
+
+    /// <summary>
+    /// Returns true for a loop that leaves after a success, or when no work is left. If it also waits between its rounds, only
+    /// a call that precedes the exit makes it a loop of attempts.
+    /// </summary>
+    private static bool EndsWhenDone(ILoopOperation loop, bool waits)
+    {
+        var exits =
+            from exit in FindExits(loop.Body, loop)
+            let outer = exit.GetAncestors().TakeWhile(ancestor => ancestor != loop).ToList()
+            where !outer.OfType<ICatchClauseOperation>().Any()
+            select outer.OfType<IConditionalOperation>().Select(choice => choice.Condition).ToList();
+        return exits.Any(conditions =>
+            conditions.Count == 0
+            || !(
+                waits
+                || conditions.Exists(condition => IsShutdownTest(condition) || WaitsForWork(condition))
+                || IsTestedAgainstShutdown(loop)
+            )
+        );
+    }
+
+    private static bool IsTestedAgainstShutdown(ILoopOperation loop) => !loop.IsInfiniteLoop() && loop.HasDelay();
+
+    /// <summary>Returns true for a condition that consists of cancellation tests and flags of the object.</summary>
+    private static bool IsShutdownTest(IOperation condition) =>
+        condition.UnwrapConversions() switch
+        {
+            IUnaryOperation negation => IsShutdownTest(negation.Operand),
+            IBinaryOperation { RightOperand.ConstantValue.HasValue: true } test => IsShutdownTest(test.LeftOperand),
+            IBinaryOperation both => IsShutdownTest(both.LeftOperand) && IsShutdownTest(both.RightOperand),
+            IIsPatternOperation test => IsShutdownTest(test.Value),
+            IPropertyReferenceOperation { Property.Name: nameof(CancellationToken.IsCancellationRequested) } => true,
+            IMemberReferenceOperation
+            {
+                Type.SpecialType: SpecialType.System_Boolean,
+                Instance: null or IInstanceReferenceOperation
+            } => true,
+            _ => false,
+        };
+
+    /// <summary>Returns true if the code waits for a timer, a channel, a blocking queue or a gRPC stream.</summary>
+    private static bool WaitsForWork(IOperation code) =>
+        Callees
+            .GetCalls(code)
+            .Any(call =>
+                call.TargetMethod
+                    is { ContainingType.Name: "PeriodicTimer" or "IAsyncStreamReader" or "AsyncStreamReaderExtensions" }
+                        or { ContainingType.Name: "ChannelReader", Name: "ReadAllAsync" or "WaitToReadAsync" }
+                        or { Name: "GetConsumingEnumerable" }
+            );
+
+    /// <summary>Returns true for a method in source that passes on the items of a channel.</summary>
+    private bool IsEndlessSequence(IOperation collection) =>
+        Callees
+            .GetCalls(collection)
+            .Select(call => Callees.Get(context).FindBody(call.TargetMethod, cancellationToken))
+            .Any(body => body is not null && WaitsForWork(body));
+}

@@ -1,0 +1,47 @@
+using Spof.Model;
+
+namespace Spof.Tool.Tests.Joins;
+
+/// <summary>The level of a failure that ends the process depends on who uses the process, and not on the server.</summary>
+public sealed class LastingFailureTests
+{
+    private const string Registration = "builder.Services.AddHostedService<Poller>(); builder.Services.AddHealthChecks();";
+
+    private const string Poller = """
+        class Poller(HttpClient http, IConfiguration settings) : BackgroundService
+        {
+            protected override async Task ExecuteAsync(CancellationToken stop)
+            {
+                while (!stop.IsCancellationRequested) await http.GetAsync(settings["Secret:Url"], stop);
+            }
+        }
+        """;
+
+    [Theory]
+    [InlineData(Registration, """app.MapGet("/", () => 1);""", FindingLevel.Error)]
+    [InlineData(Registration, """app.MapHealthChecks("/health");""", FindingLevel.Note)]
+    [InlineData("", """app.MapGet("/", () => 1);""", FindingLevel.Note)]
+    public async Task A_loop_that_stops_the_host_is_an_error_if_it_runs_beside_routes(
+        string setup,
+        string routes,
+        FindingLevel level
+    )
+    {
+        var system = new SmallSystem().AddProgram("desk", setup, routes, Poller);
+
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF5009"))?.Level);
+    }
+
+    [Fact]
+    public async Task The_backing_field_of_a_property_keeps_a_failure()
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddSingleton<Levels>();",
+            """app.MapGet("/", (Levels levels) => levels.Kept);""",
+            """class Levels { public Task<string> Kept => field ??= new HttpClient().GetStringAsync("http://feed"); }"""
+        );
+
+        Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF3016"))?.Level);
+    }
+}
