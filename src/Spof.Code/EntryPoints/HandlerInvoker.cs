@@ -103,7 +103,6 @@ internal static class HandlerInvoker
     )
     {
         var scope = graph.CreateScope(location) with { IsFilter = isFilter };
-        scope.Node.IsInfrastructure = true;
         evaluateStep(scope);
         return scope.Node;
     }

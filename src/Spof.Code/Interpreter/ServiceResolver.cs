@@ -275,7 +275,6 @@ internal sealed class ServiceResolver(CallGraph graph)
         if (!_createdServices.TryGetValue(key, out var entry))
         {
             var inner = graph.CreateScope(scope.Location);
-            inner.Node.IsInfrastructure = true;
             _createdServices[key] = (inner.Node, null);
             _createdServices[key] = entry = (inner.Node, graph.TrySpendSteps(1) ? create(inner) : Value.Unknown);
         }

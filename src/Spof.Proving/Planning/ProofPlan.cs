@@ -93,9 +93,6 @@ internal sealed class PlannedProgram(
     /// <summary>The routes that no default request may reach, because they write or have <c>@skip</c>.</summary>
     public HashSet<ProgramEntry> ExcludedRoutes { get; } = [];
 
-    /// <summary>The routes whose default requests must not name stored data, because an unresolved call may change it.</summary>
-    public HashSet<ProgramEntry> RoutesWithoutIds { get; } = [];
-
     /// <summary>The keys that hold the address of a server and have no local value.</summary>
     public List<string> MissingKeys { get; } = [];
 

@@ -30,7 +30,7 @@ internal sealed partial class ParameterValues(
     private static partial Regex Constraint { get; }
 
     /// <summary>Returns false for an API version. The value of any other parameter may be the ID of stored data.</summary>
-    public static bool MaySelectData(RouteParameter parameter) =>
+    private static bool MaySelectData(RouteParameter parameter) =>
         parameter.Name != ApiVersionParameter
         && !parameter.Constraints.Contains(":apiVersion", StringComparison.OrdinalIgnoreCase);
 

@@ -107,11 +107,6 @@ internal sealed class RequestCandidates
 
     private void Add(RouteParameter parameter, ParameterLocation location)
     {
-        if (ParameterValues.MaySelectData(parameter) && _request.Program.RoutesWithoutIds.Contains(_request.Entry!))
-        {
-            return;
-        }
-
         if (!_parameters.Exists(item => item.Parameter.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)))
         {
             _parameters.Add((parameter, location));

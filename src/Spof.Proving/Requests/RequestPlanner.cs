@@ -71,9 +71,6 @@ internal static partial class RequestPlanner
             {
                 var entries = program.Project.Entries;
                 program.ExcludedRoutes.UnionWith(entries.Where(entry => RouteWrites.Find(program, entry) is not null));
-                program.RoutesWithoutIds.UnionWith(
-                    entries.Where(entry => RouteWrites.FindUnresolvedCall(program, entry) is not null)
-                );
             }
 
             var defaults = CreateDefaultRequests(program)

@@ -6,52 +6,28 @@ namespace Spof.Proving.Requests;
 /// <summary>Finds the call with which a route changes data, in its own program or in another one.</summary>
 internal static class RouteWrites
 {
-    /// <summary>
-    /// Returns the location of such a call; null if the scan found none. An unresolved call counts if the path of the route has
-    /// a parameter, because any value may be the ID of stored data.
-    /// </summary>
-    public static SourcePosition? Find(PlannedProgram program, ProgramEntry entry) =>
-        Find(program, entry, route => route.WritesAt, visited: [])
-        ?? (
-            RoutePattern.FromEntry(entry)?.Parameters.Exists(ParameterValues.MaySelectData) == true
-                ? FindUnresolvedCall(program, entry)
-                : null
-        );
+    /// <summary>Returns the location of such a call, or of one whose effect is unknown; null if the scan found none.</summary>
+    public static SourcePosition? Find(PlannedProgram program, ProgramEntry entry) => Find(program, entry, visited: []);
 
-    /// <summary>Returns the location of a call that the scan could not follow, and that may therefore write; null if there is none.</summary>
-    public static SourcePosition? FindUnresolvedCall(PlannedProgram program, ProgramEntry entry) =>
-        Find(program, entry, FindOwnUnresolvedCall, visited: []);
-
-    /// <remarks>The setup of a package adds middleware, whose writes exclude no route. A call whose failure is handled still writes.</remarks>
+    /// <remarks>The setup of a package is no call of the route. A call whose failure is handled still writes.</remarks>
     private static SourcePosition? FindOwnUnresolvedCall(ProgramEntry route) =>
         route.Unknowns.FirstOrDefault(call => call.What != UnknownFact.PackageSetupSubject) is { } call
             ? call.At ?? route.At?.At ?? new(route.Name, 1)
             : null;
 
-    private static SourcePosition? Find(
-        PlannedProgram program,
-        ProgramEntry entry,
-        Func<ProgramEntry, SourcePosition?> findOwnCall,
-        HashSet<ProgramEntry> visited
-    )
+    private static SourcePosition? Find(PlannedProgram program, ProgramEntry entry, HashSet<ProgramEntry> visited)
     {
         if (entry.Kind == EntryKind.Health || !visited.Add(entry))
         {
             return null;
         }
 
-        return findOwnCall(entry)
-            ?? entry
-                .Needs.Select(need => FindInCall(program, need, findOwnCall, visited))
-                .FirstOrDefault(write => write is not null);
+        return entry.WritesAt
+            ?? FindOwnUnresolvedCall(entry)
+            ?? entry.Needs.Select(need => FindInCall(program, need, visited)).FirstOrDefault(write => write is not null);
     }
 
-    private static SourcePosition? FindInCall(
-        PlannedProgram program,
-        ProgramEntryDependency call,
-        Func<ProgramEntry, SourcePosition?> findOwnCall,
-        HashSet<ProgramEntry> visited
-    )
+    private static SourcePosition? FindInCall(PlannedProgram program, ProgramEntryDependency call, HashSet<ProgramEntry> visited)
     {
         // Stubs and the test issuer store nothing.
         var dependency = program.DependenciesByClient.GetValueOrDefault(call.Dependency);
@@ -69,14 +45,13 @@ internal static class RouteWrites
             return call.Chain.LastOrDefault()?.At;
         }
 
-        if (dependency?.Program is not { } called)
+        var target = method == "grpc" ? $"/service/{path}" : path;
+        if (dependency?.Program is { } called && RoutePattern.FindEntry(called.Project.Entries, method, target) is { } route)
         {
-            return null;
+            return Find(called, route, visited);
         }
 
-        var target = method == "grpc" ? $"/service/{path}" : path;
-        return RoutePattern.FindEntry(called.Project.Entries, method, target) is { } route
-            ? Find(called, route, findOwnCall, visited)
-            : null;
+        // Only HTTP promises that a request is safe.
+        return method is "GET" or "HEAD" or "OPTIONS" ? null : call.Chain.LastOrDefault()?.At;
     }
 }

@@ -99,11 +99,6 @@ internal sealed class CallNode(int id, CallingContext? context)
 
     public List<CallEdge> Edges { get; } = [];
 
-    /// <summary>
-    /// True for work that a framework adds to that of many entry points: middleware, filters, interceptors and creating a service.
-    /// </summary>
-    public bool IsInfrastructure { get; set; }
-
     /// <summary>True once the body has been evaluated, so that it gets no more edges.</summary>
     public bool IsEvaluated { get; private set; }
 

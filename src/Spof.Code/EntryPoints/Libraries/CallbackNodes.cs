@@ -15,7 +15,6 @@ internal sealed class CallbackNodes(CallGraph graph)
             // The node is added first, because the class can use the library again.
             var scope = graph.CreateScope(type.Symbol.GetSyntax());
             _nodesByType.Add(type, node = scope.Node);
-            node.IsInfrastructure = true;
             addCalls(HandlerInvoker.CreateInstance(type, scope), scope);
         }
 

@@ -1,4 +1,3 @@
-using Microsoft.OpenApi;
 using Spof.Proving.Requests;
 
 namespace Spof.Tool.Tests.Proving;
@@ -6,17 +5,6 @@ namespace Spof.Tool.Tests.Proving;
 /// <summary>Tests which GET routes <c>spof prove</c> leaves to the user, because they may change data.</summary>
 public sealed class WritingRouteTests
 {
-    private const string UnresolvedRoutes = """
-        var app = builder.Build();
-        app.MapGet("/path/{id}", (int id, Acme.Store.Client store) => store.ArchiveAsync(id));
-        app.MapGet("/handled/{id}", async (int id, Acme.Store.Client store) => { try { await store.ArchiveAsync(id); } catch { } });
-        app.MapGet("/query", (int id, Acme.Store.Client store) => store.ArchiveAsync(id));
-        app.MapGet("/versioned/{version:apiVersion}", (Acme.Store.Client store) => store.ListAsync());
-        app.MapGet("/resolved/{id}", (int id) => id);
-        app.MapGet("/plain", (int id) => id);
-        app.Run();
-        """;
-
     [Theory]
     [InlineData("UseNpgsql(\"Host=localhost\")")]
     [InlineData("UseSqlite(\"Data Source=shop.db\")")]
@@ -173,72 +161,91 @@ public sealed class WritingRouteTests
     }
 
     [Fact]
-    public async Task A_write_in_middleware_or_in_the_constructor_of_a_service_excludes_no_route()
+    public async Task A_command_whose_effect_is_unknown_may_write()
     {
         using var folder = new ProofFolder(
             """
             var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
-            builder.Services.AddSingleton<Scratch>();
+            var prepared = source.CreateCommand("SELECT purge()");
             var app = builder.Build();
-            app.Use((context, next) =>
-            {
-                source.CreateCommand("INSERT INTO visits VALUES (1)").ExecuteNonQuery();
-                return next(context);
-            });
-            app.MapGet("/read", (Scratch scratch) => 1);
-            app.MapGet("/write", () => source.CreateCommand("CALL purge()").ExecuteNonQuery());
+            app.MapGet("/helper", () => Create("SELECT count(*) FROM o").ExecuteScalar());
+            app.MapGet("/value", (int id) => Create($"SELECT a FROM o WHERE id = {id} AND b LIKE '%{id}%'").ExecuteReader());
+            app.MapGet("/function", () => Create("SELECT purge()").ExecuteScalar());
+            app.MapGet("/file", () => source.CreateCommand(File.ReadAllText("purge.sql")).ExecuteScalar());
+            app.MapGet("/setting", (IConfiguration settings) => Create(settings["Sql"]).ExecuteReader());
+            app.MapGet("/appended", (string rest) => Create("SELECT a FROM o " + rest).ExecuteReader());
+            app.MapGet("/prepared", () => prepared.ExecuteScalar());
+            app.MapGet("/procedure", () => new Npgsql.NpgsqlCommand("purge", source.OpenConnection()).ExecuteReader());
+            app.MapGet("/mapped", () => source.OpenConnection().Query<int>("SELECT a FROM o"));
+            app.MapGet("/mapper", () => source.OpenConnection().Query<int>("SELECT * FROM purge()"));
+            app.MapGet("/process", () => System.Diagnostics.Process.Start("psql", "-f purge.sql").Id);
             app.Run();
+            Npgsql.NpgsqlCommand Create(string text) { var command = source.CreateCommand(); command.CommandText = text; return command; }
+            """,
+            "Npgsql/10.0.3",
+            "Dapper/2.1.66"
+        );
+
+        Assert.Equal(
+            ["appended", "file", "function", "mapper", "prepared", "procedure", "process", "setting"],
+            await ListSkippedRoutesAsync(folder)
+        );
+    }
+
+    [Theory]
+    [InlineData("select coalesce(sum(a), 0) from o where b in (1, 2); select 1;", true)]
+    [InlineData("-- delete\nWITH a AS (SELECT 'drop(' FROM updates) SELECT * FROM a FOR UPDATE", true)]
+    [InlineData("select a into b from o", false)]
+    [InlineData("select 1; vacuum", false)]
+    [InlineData("select 1 exec purge", false)]
+    [InlineData("select shop.count(1)", false)]
+    [InlineData("select \"Purge\" (1)", false)]
+    [InlineData("select [dbo].[purge](1)", false)]
+    [InlineData("select nextval('ids')", false)]
+    [InlineData("select next value for ids", false)]
+    public void Only_a_query_without_unknown_functions_is_known_to_read(string sql, bool expected) =>
+        Assert.Equal(expected, Spof.Code.EntryPoints.SqlText.OnlyReads(new SpofAnalyzers.Interpreter.Constant(sql)));
+
+    [Theory]
+    [InlineData("", "filter service")]
+    [InlineData("app.Use((context, next) => { Run(\"SELECT 1\"); return next(context); });", "filter service")]
+    [InlineData("app.Use((context, next) => { Run(\"DELETE FROM o\"); return next(context); });", "filter plain service")]
+    public async Task A_write_in_middleware_a_filter_or_a_constructor_counts(string middleware, string expected)
+    {
+        using var folder = new ProofFolder(
+            $$"""
+            var source = Npgsql.NpgsqlDataSource.Create("Host=localhost");
+            builder.Services.AddScoped<Scratch>();
+            var app = builder.Build();
+            {{middleware}}
+            app.MapGet("/plain", () => 1);
+            app.MapGet("/service", (Scratch scratch) => 1);
+            app.MapGet("/filter", () => 1).AddEndpointFilter((context, next) => { Run("DELETE FROM o"); return next(context); });
+            app.Run();
+            void Run(string sql) => source.CreateCommand(sql).ExecuteScalar();
             class Scratch { public Scratch() => File.Delete("scratch"); }
             """,
             "Npgsql/10.0.3"
         );
 
-        Assert.Equal(["write"], await ListSkippedRoutesAsync(folder));
+        Assert.Equal(expected.Split(' '), await ListSkippedRoutesAsync(folder));
     }
 
     [Fact]
-    public async Task A_route_with_an_unresolved_call_is_not_called_with_an_ID_in_its_path()
+    public async Task A_route_with_an_unresolved_call_is_not_called()
     {
-        using var folder = new ProofFolder(UnresolvedRoutes, "Acme.Store/1.0.0");
+        using var folder = new ProofFolder(
+            """
+            var app = builder.Build();
+            app.MapGet("/path/{id}", (int id, Acme.Store.Client store) => store.ArchiveAsync(id));
+            app.MapGet("/handled", async (Acme.Store.Client store) => { try { await store.ArchiveAsync(); } catch { } });
+            app.MapGet("/resolved/{id}", (int id) => id);
+            app.Run();
+            """,
+            "Acme.Store/1.0.0"
+        );
 
         Assert.Equal(["handled", "path"], await ListSkippedRoutesAsync(folder));
-    }
-
-    [Theory]
-    [InlineData("/query", false, "/query")]
-    [InlineData("/query", true, "/query?id=1")]
-    [InlineData("/plain", false, "/plain?id=1")]
-    public async Task A_route_with_an_unresolved_call_gets_no_ID_in_its_query(string path, bool allowsWrites, string expected)
-    {
-        using var folder = new ProofFolder(UnresolvedRoutes, "Acme.Store/1.0.0");
-        var plan = await folder.CreatePlanAsync();
-        var requests = RequestPlanner.CreateRequests(
-            plan with
-            {
-                Settings = plan.Settings with { AllowsWrites = allowsWrites },
-            },
-            []
-        );
-        var operation = new OpenApiOperation
-        {
-            Parameters =
-            [
-                new OpenApiParameter
-                {
-                    Name = "id",
-                    In = ParameterLocation.Query,
-                    Required = true,
-                },
-            ],
-        };
-
-        var candidates = new RequestCandidates(
-            requests.Single(request => request.Target == path),
-            operation,
-            new(new Dictionary<string, string>(), [])
-        );
-
-        Assert.Equal(expected, candidates.GetNext()!.Target);
     }
 
     [Fact]
