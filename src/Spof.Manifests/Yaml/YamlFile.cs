@@ -17,5 +17,8 @@ public sealed record YamlError(SourcePosition At, string Message, bool IsFatal =
 {
     public const string DuplicateKeyMessage = "YAML: a mapping has a duplicate key; the last value is used.";
 
+    /// <summary>Returns the error for a JSON file, which the YAML parser reads too.</summary>
+    internal YamlError ForJson() => this with { Message = Message.Replace("YAML: ", "JSON: ", StringComparison.Ordinal) };
+
     public Gap ToGap() => new(At, Message, GapKind.Error);
 }

@@ -24,6 +24,13 @@ public static partial class YamlReader
     /// <summary>Parses text and charges the budget for expanded aliases. A document that exceeds it produces an error.</summary>
     internal static YamlFile Read(string path, string text, EvaluationBudget? budget)
     {
+        var file = ReadAsYaml(path, text, budget);
+        var isJson = Path.GetExtension(path).ToUpperInvariant() is ".JSON" or ".JSONC";
+        return isJson && file.Errors.Count > 0 ? file with { Errors = [.. file.Errors.Select(error => error.ForJson())] } : file;
+    }
+
+    private static YamlFile ReadAsYaml(string path, string text, EvaluationBudget? budget)
+    {
         // Each document may start with a byte order mark, as in joined files. YamlDotNet would read it as part of a key.
         text = ReplacementTokens.ProtectFromYamlComments(
             text.TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal)

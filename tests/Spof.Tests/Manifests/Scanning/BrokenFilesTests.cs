@@ -164,6 +164,19 @@ public sealed class BrokenFilesTests
     }
 
     [Theory]
+    [InlineData("""{ "apiVersion": "apps/v1", "kind": "Deployment", "spec": [ }""")]
+    [InlineData("""{ "AWSTemplateFormatVersion": "2010-09-09", "Resources": { "Db": { "Type": "AWS::RDS::DBInstance" ]""")]
+    public void Broken_JSON_is_not_called_YAML(string text)
+    {
+        using var tree = new TempTree(("app.json", text));
+
+        var gap = Assert.Single(tree.Read().Gaps, g => g.IsError);
+
+        Assert.Contains("JSON", gap.Reason, StringComparison.Ordinal);
+        Assert.DoesNotContain("YAML", gap.Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(
         "nginx",
         "/etc/nginx/conf.d/default.conf",
