@@ -26,6 +26,10 @@ internal sealed record CoverageGap(string Id, string Reason, CoverageGapScope Sc
             .Concat(FindMissingParts(assessment))
             .DistinctBy(gap => gap.Id);
 
+    /// <summary>Returns the clause for a gap whose <see cref="Gap.IsMissingInput"/> is true.</summary>
+    public static string DescribeMissingInput(Gap gap) =>
+        $"{SafeText.MakeSafe(gap.At.Path)} is missing from this checkout ({gap.FetchCommand ?? "spof doctor"})";
+
     private static IEnumerable<CoverageGap> FindUnfinishedInputs(SystemModel system)
     {
         const CoverageGapScope Scope = CoverageGapScope.AllResults;
@@ -94,12 +98,19 @@ internal sealed record CoverageGap(string Id, string Reason, CoverageGapScope Sc
             yield break;
         }
 
+        foreach (var gap in assessment.System.Gaps.Where(g => g.IsMissingInput))
+        {
+            yield return new($"missing:{gap.At.Path}", DescribeMissingInput(gap), Scope);
+        }
+
         foreach (var program in assessment.System.HasProductionDeployment ? assessment.System.UnjoinedPrograms : [])
         {
             yield return new($"program:{program.Text}", $"no workload is known to run {SafeText.MakeSafe(program.Text)}", Scope);
         }
 
-        foreach (var gap in assessment.System.Gaps.Where(g => g is { IsError: true, Subject: GapSubject.Rendering }))
+        foreach (
+            var gap in assessment.System.Gaps.Where(g => g is { IsError: true, Subject: GapSubject.Rendering, Deploys: not null })
+        )
         {
             yield return new($"rendering:{gap.Deploys}", $"some {gap.Deploys} files could not be rendered", Scope);
         }

@@ -51,7 +51,17 @@ public static class QualityGate
         }
 
         var analyzedTargets = assessment.System.AnalyzedTargets.ToArray();
-        if (FindReasonNothingCanBeAnalyzed(assessment.System, analyzedTargets, requestedProject) is { } reason)
+        var emptyReason = FindReasonNothingCanBeAnalyzed(assessment.System, analyzedTargets, requestedProject);
+        if (
+            failOn != FindingLevel.None
+            && assessment.System.Gaps.FirstOrDefault(gap => gap.IsMissingInput) is { } missing
+            && (strict || emptyReason is not null || assessment.Changes?.Broken.Contains(missing) == true)
+        )
+        {
+            return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {CoverageGap.DescribeMissingInput(missing)}");
+        }
+
+        if (emptyReason is { } reason)
         {
             // If all deployment files are in an unsupported format, there is something to analyze but no result is possible.
             var hasOnlyUnreadDeploymentFiles =

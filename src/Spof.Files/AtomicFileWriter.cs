@@ -1,10 +1,13 @@
+using System.Text.RegularExpressions;
+using Spof.Model;
+
 namespace Spof.Files;
 
 /// <summary>
 /// Writes a temporary file next to a target file and then replaces the target atomically. Without a call to
 /// <see cref="Commit"/>, the temporary file is deleted on disposal or at process exit.
 /// </summary>
-internal sealed class AtomicFileWriter : IDisposable
+internal sealed partial class AtomicFileWriter : IDisposable
 {
     /// <summary>The file extension of the temporary file.</summary>
     public const string TemporaryExtension = ".partial";
@@ -15,7 +18,7 @@ internal sealed class AtomicFileWriter : IDisposable
 
     /// <summary>Creates the temporary file.</summary>
     /// <param name="target">The full path of the file to create or replace. A link is replaced, not followed.</param>
-    /// <param name="mode">The Unix permissions; null for those of the existing file, or else the default.</param>
+    /// <param name="mode">The Unix permissions; null for the permissions and owner of the existing file, or else the defaults.</param>
     /// <param name="bufferSize">The size of the write buffer, in bytes.</param>
     /// <exception cref="IOException">The file cannot be created.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder is read-only.</exception>
@@ -31,6 +34,7 @@ internal sealed class AtomicFileWriter : IDisposable
             Share = FileShare.Delete,
             BufferSize = bufferSize,
         };
+        var keepsOwner = mode is null;
         if (!OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = mode ??= File.Exists(target) ? File.GetUnixFileMode(target) : null;
@@ -39,6 +43,11 @@ internal sealed class AtomicFileWriter : IDisposable
         (Stream, _cleanup) = ExitCleanup.RunUnlessExiting(() =>
             (new FileStream(path, options), new ExitCleanup(() => File.Delete(path)))
         );
+
+        if (keepsOwner)
+        {
+            FileOwner.Inherit(path, target);
+        }
 
         // The umask may have removed permissions.
         if (!OperatingSystem.IsWindows() && mode is { } wanted && File.GetUnixFileMode(Stream.SafeFileHandle) != wanted)
@@ -50,15 +59,26 @@ internal sealed class AtomicFileWriter : IDisposable
     /// <summary>The readable and writable stream of the temporary file.</summary>
     public FileStream Stream { get; }
 
-    /// <summary>Deletes the temporary files of a target that a killed process left. The caller must be the only writer.</summary>
-    /// <exception cref="IOException">A file cannot be deleted.</exception>
-    public static void DeleteLeftovers(string target)
+    [GeneratedRegex($@"\.[0-9a-f]{{32}}\{TemporaryExtension}\z")]
+    private static partial Regex TemporarySuffix { get; }
+
+    /// <summary>Deletes the temporary files that killed processes have left in a folder and its subfolders.</summary>
+    public static void DeleteLeftovers(string folder)
     {
-        var pattern = $"{Path.GetFileName(target)}.{new string('?', $"{Guid.Empty:N}".Length)}{TemporaryExtension}";
-        Array.ForEach(
-            Directory.GetFiles(Path.GetDirectoryName(target)!, pattern, new EnumerationOptions { AttributesToSkip = 0 }),
-            File.Delete
-        );
+        var walker = new FolderWalker(new(folder), gaps: new List<Gap>()) { IncludeHiddenFolders = true };
+        foreach (var path in walker.EnumerateFiles(folder).Where(path => TemporarySuffix.IsMatch(path)))
+        {
+            try
+            {
+                RegularFile.ThrowIfNotRegularFile(path);
+                File.OpenHandle(path, FileMode.Open, FileAccess.Read, FileShare.None).Dispose();
+                File.Delete(path);
+            }
+            catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+            {
+                // A running process has the file open, or it belongs to another user.
+            }
+        }
     }
 
     /// <summary>Closes the stream and replaces the file.</summary>

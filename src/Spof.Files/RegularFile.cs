@@ -55,16 +55,18 @@ internal static class RegularFile
         var target = new FileInfo(path).LinkTarget is null ? path : SymbolicLinkResolver.Resolve(path) ?? path;
 
         // Special files always have length 0, so only empty files need the type check.
-        if (!OperatingSystem.IsWindows() && new FileInfo(target).Length == 0 && GetFileType(target) != TarEntryType.RegularFile)
+        if (
+            !OperatingSystem.IsWindows()
+            && new FileInfo(target).Length == 0
+            && ReadMetadata(target).EntryType != TarEntryType.RegularFile
+        )
         {
             throw new IOException("The file is not a regular file.");
         }
     }
 
-    private static StreamReader Decode(Stream file, bool leaveOpen) => new(file, leaveOpen: leaveOpen);
-
-    /// <summary>Returns the type of an empty file. Only the tar API exposes the type without opening the file.</summary>
-    private static TarEntryType? GetFileType(string path)
+    /// <summary>Returns the type and owner of a path, which only the tar API exposes. It reads a regular file, and opens no other.</summary>
+    public static TarEntry ReadMetadata(string path)
     {
         using var archive = new MemoryStream();
         using (var writer = new TarWriter(archive, TarEntryFormat.Pax, leaveOpen: true))
@@ -74,6 +76,8 @@ internal static class RegularFile
 
         archive.Position = 0;
         using var reader = new TarReader(archive);
-        return reader.GetNextEntry()?.EntryType;
+        return reader.GetNextEntry()!;
     }
+
+    private static StreamReader Decode(Stream file, bool leaveOpen) => new(file, leaveOpen: leaveOpen);
 }

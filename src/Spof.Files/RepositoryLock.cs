@@ -12,7 +12,7 @@ internal static class RepositoryLock
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Waits for the lock. Dispose the result to release it.</summary>
+    /// <summary>Waits for the lock, and deletes what a killed command has left. Dispose the result to release it.</summary>
     /// <param name="root">The full path of the repository root.</param>
     /// <param name="onWait">Called once if another command holds the lock.</param>
     /// <param name="cancellationToken">Stops the wait.</param>
@@ -29,6 +29,7 @@ internal static class RepositoryLock
         {
             if (ExitCleanup.RunUnlessExiting(() => TryLock(path)) is { } held)
             {
+                AtomicFileWriter.DeleteLeftovers(root);
                 return held;
             }
 

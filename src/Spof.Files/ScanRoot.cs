@@ -69,7 +69,10 @@ internal sealed class ScanRoot
     {
         var isInside = ResolveLinks(fullPath) is { } real && IsSameOrUnder(_realPath, real);
         var target = isInside ? "into a folder that is not scanned" : "to a path outside the scanned root";
-        return new Gap(CreatePosition(fullPath), $"The {kind} is a link {target}; not followed.");
+        var reason = $"The {kind} is a link {target}; not followed.";
+        return BrokenLinks.MayHideDeployment(this, fullPath)
+            ? Gap.CreateForMissingInput(GetRelativePath(fullPath), reason)
+            : new Gap(CreatePosition(fullPath), reason);
     }
 
     /// <summary>

@@ -30,6 +30,7 @@ internal static partial class ToolFolderClassifier
         ".svn",
         ".vs",
         ".idea",
+        ".history",
         ".terraform",
         ".aws-sam",
         "node_modules",

@@ -72,7 +72,6 @@ internal sealed class FixWriter(EditableFiles files)
 
         try
         {
-            AtomicFileWriter.DeleteLeftovers(path);
             var file = new StagedChange(change, path);
             staged.Add(file);
             file.Store();

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
-using Spof.Files;
 
 namespace Spof.Tool;
 
@@ -14,6 +13,13 @@ internal static class Git
     /// <summary>Starts Git in a folder, with redirected standard streams.</summary>
     /// <exception cref="UserError">Git is not installed.</exception>
     public static Process Start(string folder, params string[] arguments)
+    {
+        var git = StartProcess(folder, arguments);
+        git.BeginErrorReadLine();
+        return git;
+    }
+
+    private static Process StartProcess(string folder, string[] arguments)
     {
         var startInfo = new ProcessStartInfo("git", ["-C", folder, "-c", "core.fsmonitor=false", .. arguments])
         {
@@ -31,9 +37,7 @@ internal static class Git
         try
         {
             startInfo.FileName = ExecutableLocator.Find(startInfo.FileName);
-            var git = Process.Start(startInfo)!;
-            git.BeginErrorReadLine();
-            return git;
+            return Process.Start(startInfo)!;
         }
         catch (Win32Exception)
         {
@@ -43,29 +47,16 @@ internal static class Git
 
     /// <summary>Runs Git and returns its standard output, or null if the exit code is not zero.</summary>
     /// <inheritdoc cref="Start"/>
-    public static string? Run(string folder, params string[] arguments)
-    {
-        using var git = Start(folder, arguments);
-        var output = git.StandardOutput.ReadToEnd();
-        git.WaitForExit();
-        return git.ExitCode == 0 ? output : null;
-    }
+    public static string? Run(string folder, params string[] arguments) => Run(folder, out _, arguments);
 
-    /// <summary>
-    /// Returns the ignored files of a working tree; none for any other folder, or if Git is not installed. An ignored folder that
-    /// holds the scanned one is left out, because the user has chosen it.
-    /// </summary>
-    /// <param name="root">The full path of the repository root.</param>
-    /// <param name="folder">The full path of the scanned folder.</param>
-    public static IgnoredFiles ListIgnoredFiles(string root, string folder)
+    /// <summary>Like <see cref="Run(string, string[])"/>, and also returns what Git writes to standard error, as one line.</summary>
+    public static string? Run(string folder, out string error, params string[] arguments)
     {
-        var listed = RunInWorkingTree(root, "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory") ?? "";
-        return new(
-            from entry in listed.Split('\0', StringSplitOptions.RemoveEmptyEntries)
-            let path = Path.GetFullPath(entry.TrimEnd('/'), root)
-            where !ScanRoot.IsSameOrUnder(path, folder)
-            select Path.GetRelativePath(folder, path).Replace(Path.DirectorySeparatorChar, '/')
-        );
+        using var git = StartProcess(folder, arguments);
+        var (output, message) = git.ReadAllText();
+        git.WaitForExit();
+        error = string.Join(' ', message.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
+        return git.ExitCode == 0 ? output : null;
     }
 
     /// <summary>True if the name is a ref of the repository.</summary>

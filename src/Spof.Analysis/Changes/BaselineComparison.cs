@@ -170,11 +170,14 @@ public sealed class BaselineComparison
         );
         changes.AddRange(goneFindings.Select(f => new FindingChange(FindingChangeKind.Gone, null, f, [])));
 
+        // What a checkout lacks was not removed.
+        var isPartMissing = newErrorGaps.Any(gap => gap.IsMissingInput);
+
         // If the change breaks something, such as by deleting a database, findings that disappear are not improvements.
         var mayCauseOutage = changeAssessment.UnacceptedFindings.Any(f =>
             f is { RuleId: RuleIds.ChangeCausesOutage or RuleIds.ChangeAddsUnknown, Level: >= FindingLevel.Warning }
         );
-        if (mayCauseOutage || hasError || harmful.Count > 0)
+        if (mayCauseOutage || hasError || harmful.Count > 0 || isPartMissing)
         {
             changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
         }
@@ -196,8 +199,8 @@ public sealed class BaselineComparison
             Changes = new()
             {
                 Findings = [.. changes.OrderBy(c => c.Kind)],
-                Downtimes = [.. GetSortedDowntimeChanges()],
-                Parts = _baseline.Source is { } source ? [.. FindComponentChanges(source)] : [],
+                Downtimes = isPartMissing ? [] : [.. GetSortedDowntimeChanges()],
+                Parts = _baseline.Source is { } source && !isPartMissing ? [.. FindComponentChanges(source)] : [],
                 Broken = newErrorGaps,
                 KnownGaps =
                 [

@@ -50,6 +50,10 @@ internal static class ManifestFileLister
             .Select(root.GetRelativePath)
             .Where(p => include.IsEmpty || include.IsMatch(p) || DeploymentModels.IsCatalogFile(p))
             .ToList();
+        Gap[] brokenLinks = [.. paths.Select(path => BrokenLinks.FindGap(root, Path.Join(root.Path, path))).OfType<Gap>()];
+        gaps.AddRange(brokenLinks);
+        gaps.RemoveAll(gap => gap.IsMissingInput && isExcluded(Path.Join(root.Path, gap.At.Path)));
+        paths.RemoveAll(brokenLinks.Select(gap => gap.At.Path).ToHashSet().Contains);
         paths.Sort(StringComparer.Ordinal);
         return (paths, gaps, links);
     }

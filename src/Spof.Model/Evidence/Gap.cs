@@ -106,6 +106,17 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore]
     public bool MayHideAzureResources => this is { Subject: GapSubject.Rendering, Deploys: "Bicep" or "ARM" };
 
+    /// <summary>
+    /// True if the input belongs to the checkout but is not in it, as with an empty submodule. It may hold any part of the
+    /// deployment, so its format is unknown.
+    /// </summary>
+    [JsonIgnore]
+    public bool IsMissingInput => this is { IsError: true, Subject: GapSubject.Rendering, Deploys: null };
+
+    /// <summary>Creates a gap for which <see cref="IsMissingInput"/> is true.</summary>
+    public static Gap CreateForMissingInput(string path, string reason) =>
+        new(new(path, 1), reason, GapKind.Error) { Subject = GapSubject.Rendering };
+
     /// <summary>Creates the gap for a folder whose paths are too long to open. A long folder path is truncated.</summary>
     public static Gap CreateForTooLongPaths(string folder)
     {

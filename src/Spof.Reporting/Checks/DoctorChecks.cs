@@ -192,11 +192,13 @@ public sealed class DoctorChecks
         if (!broken.IsEmpty)
         {
             var hasUnreadRepository = _system.Gaps.Any(g => g.Subject == GapSubject.Repository);
+            var fetchCommand = _system.Gaps.FirstOrDefault(g => g.IsMissingInput)?.FetchCommand;
             var repositoryAdvice = hasUnreadRepository ? "remove them from the repository list, " : "";
             yield return new("broken inputs", CheckState.Warning, $"{broken.Length} could not be fully read")
             {
                 Details = broken,
-                Repair = $"Fix them, {repositoryAdvice}or add them to 'exclude' in spof.yml.",
+                Repair =
+                    $"{(fetchCommand is null ? "Fix them" : $"Run '{fetchCommand}'")}, {repositoryAdvice}or add them to 'inputs.manifests.exclude' in spof.yml.",
             };
         }
 

@@ -23,6 +23,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
         [
             .. DescribeUnreadRepositories(),
             .. IsUnreadDeploymentDecisive() ? DescribeUnreadDeployments() : [],
+            .. DescribeFirstGap("Missing: ", [.. _system.Gaps.Where(g => g.IsMissingInput)]),
             .. DescribeInvalidInputs(),
             .. DescribeFailedRestores(),
             .. IsUnreadDeploymentDecisive() ? [] : DescribeUnreadDeployments(),
@@ -97,7 +98,9 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
             "Invalid input: ",
             [
                 .. _system
-                    .Gaps.Where(g => g is { IsError: true, Subject: not (GapSubject.Repository or GapSubject.Packages) })
+                    .Gaps.Where(g =>
+                        g is { IsError: true, IsMissingInput: false, Subject: not (GapSubject.Repository or GapSubject.Packages) }
+                    )
                     .OrderByDescending(g => (g.IsInternalError, g.Deploys is not null)),
             ]
         );

@@ -93,6 +93,10 @@ internal sealed class BaselineLoader(
                 return new(Baseline.Empty);
             }
 
+            request = request with
+            {
+                WorkingTree = request.WorkingTree with { Missing = [.. copy.ListEmptySubmodules(request.Folder)] },
+            };
             if (request.ShouldEvaluateWithSdk || request.ShouldRestorePackages)
             {
                 copy.WriteAllFiles();

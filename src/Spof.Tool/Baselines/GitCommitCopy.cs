@@ -1,5 +1,6 @@
 using System.Text;
 using Spof.Files;
+using Spof.Tool.Checkouts;
 using static Spof.Tool.Git;
 
 namespace Spof.Tool.Baselines;
@@ -21,6 +22,7 @@ internal sealed class GitCommitCopy : IDisposable
     private readonly List<(string Path, string Target)> _links = [];
     private readonly List<GitObjectReader> _readers = [];
     private readonly List<DeferredFile> _files = [];
+    private readonly Dictionary<string, string> _emptySubmodules = [];
     private readonly CancellationToken _cancellationToken;
     private volatile string? _missingPath;
 
@@ -45,9 +47,13 @@ internal sealed class GitCommitCopy : IDisposable
     public static GitCommitCopy Create(string root, string reference, bool fromMergeBase, CancellationToken cancellationToken)
     {
         var commit = Run(root, "rev-parse", "--verify", "--quiet", "--end-of-options", reference + "^{commit}")?.Trim();
-        if (commit is null && Run(root, "rev-parse", "--git-dir") is null)
+        if (commit is null && Run(root, out var refusal, "rev-parse", "--git-dir") is null)
         {
-            throw new UserError($"'{reference}' is not a file, and '{root}' is not a Git repository.");
+            throw new UserError(
+                WorkingTree.FindRepository(root) is null
+                    ? $"'{reference}' is not a file, and '{root}' is not a Git repository."
+                    : $"Git refuses this checkout: {refusal}"
+            );
         }
 
         // In a repository without commits, HEAD stands for an empty tree.
@@ -77,6 +83,14 @@ internal sealed class GitCommitCopy : IDisposable
             throw;
         }
     }
+
+    /// <summary>Returns the submodules of the commit that the copy lacks, because they are not checked out.</summary>
+    /// <param name="folder">The full path of the scanned folder in the copy.</param>
+    public IEnumerable<MissingPath> ListEmptySubmodules(string folder) =>
+        from submodule in _emptySubmodules
+        where ScanRoot.IsSameOrUnder(folder, submodule.Key)
+        let path = new ScanRoot(Root, folder).GetRelativePath(submodule.Key)
+        select new MissingPath(path, submodule.Value, path);
 
     /// <summary>Writes all files now, for a program such as MSBuild that reads them directly.</summary>
     public void WriteAllFiles()
@@ -169,10 +183,13 @@ internal sealed class GitCommitCopy : IDisposable
 
             if (type == "commit")
             {
-                // A submodule that is not checked out is missing from both the copy and the working tree.
-                if (Path.Exists(Path.Join(repository, relative, ".git")))
+                if (WorkingTree.IsRepository(Path.Join(repository, relative)))
                 {
                     CopyCommit(Path.Join(repository, relative), objectId, path);
+                }
+                else
+                {
+                    _emptySubmodules[path] = objectId;
                 }
 
                 continue;

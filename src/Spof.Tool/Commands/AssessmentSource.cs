@@ -89,44 +89,27 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
         return reason is null ? assessment : throw new NothingToAnalyzeException(reason);
     }
 
+    /// <inheritdoc cref="ScanOptions.CreateScope"/>
+    public ScanScope CreateScope(ParseResult parsed, ScanRequest request) =>
+        Scan.CreateScope(parsed, request, IsStored(parsed) ? _from.Name : null);
+
     /// <summary>
-    /// Runs a complete scan with the default options. Pruning commands use it: they delete the baseline or risk entries of
+    /// Runs a scan that covers all entries of a file. Pruning commands use it: they delete the baseline or risk entries of
     /// findings that the scan does not report, so a partial scan would delete entries that are still needed.
     /// </summary>
-    /// <exception cref="UserError">An option or an unread input could cause a finding to be missing.</exception>
-    public async Task<Assessment> LoadCompleteAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken)
+    /// <exception cref="UserError">An option, the path or an unread input could cause a finding to be missing.</exception>
+    public async Task<Assessment> LoadCompleteAsync(
+        ParseResult parsed,
+        ScanRequest request,
+        string? prunedFile,
+        TextWriter stderr,
+        CancellationToken cancellationToken
+    )
     {
-        string[] allowedOptions =
-        [
-            Scan.RootOption.Name,
-            Scan.ConfigOption.Name,
-            Scan.CurrentDateOption.Name,
-            Scan.ExactEvaluationOption.Name,
-            Scan.BinaryLogOption.Name,
-        ];
-        var option = parsed.GetValue(_from) is not null
-            ? _from.Name
-            : GetFollowUpCommands(parsed).Options.Select(o => o.Name).Except(allowedOptions).FirstOrDefault();
-        if (option is not null)
-        {
-            throw new UserError(
-                $"Pruning needs the default scan, because it removes entries that the scan does not find. Omit {option}, or set it in spof.yml."
-            );
-        }
-
+        var scope = CreateScope(parsed, request);
         var assessment = await LoadAsync(parsed, stderr, cancellationToken);
-        var mayMissFindings =
-            assessment.Basis == AssessmentBasis.Inconclusive
-            || assessment.System.Inputs.IsEmpty
-            || assessment.System.Gaps.Any(g => g.IsError);
-        if (mayMissFindings)
-        {
-            throw new UserError(
-                $"Nothing was removed, because some inputs are invalid or were not read. Run: {GetFollowUpCommands(parsed).FormatDoctorCommand()}"
-            );
-        }
-
-        return assessment;
+        var reason = await scope.FindLimitAsync(prunedFile, assessment, cancellationToken) ?? scope.FindMissingInput(assessment);
+        return reason is null ? assessment : throw new UserError($"Nothing was removed, because {reason}.");
     }
 
     /// <summary>

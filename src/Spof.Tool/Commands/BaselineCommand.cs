@@ -32,6 +32,8 @@ internal static class BaselineCommand
             var baseline = createSource.IsStored(parsed)
                 ? BaselineBuilder.Build(assessment)
                 : await new BaselineRecorder(assessment, request, cancellationToken).CreateAsync();
+            var scope = createSource.CreateScope(parsed, request);
+            await BaselineReplacement.VerifyAsync(request.BaselineFile, baseline, request, scope, cancellationToken);
             Write(request.BaselineFile, baseline);
             var file = RepositoryFile.GetDisplayPath(request.BaselineFile);
             if (createSource.Output.IsJson(parsed))
@@ -62,7 +64,7 @@ internal static class BaselineCommand
             var request = pruneSource.CreateScanRequest(parsed);
             var file = request.BaselineFile;
             var baseline = BaselineLoader.LoadFile(file);
-            var assessment = await pruneSource.LoadCompleteAsync(parsed, stderr, cancellationToken);
+            var assessment = await pruneSource.LoadCompleteAsync(parsed, request, file, stderr, cancellationToken);
             var pruned = await new BaselineRecorder(assessment, request, cancellationToken).PruneAsync(baseline);
             Write(file, pruned);
             var displayPath = RepositoryFile.GetDisplayPath(file);
@@ -90,6 +92,6 @@ internal static class BaselineCommand
         return prune;
     }
 
-    public static void Write(string file, Baseline baseline) =>
+    private static void Write(string file, Baseline baseline) =>
         OutputFile.Write(file, stream => BaselineJson.Write(stream, baseline));
 }

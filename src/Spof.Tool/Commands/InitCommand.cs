@@ -35,6 +35,13 @@ internal static class InitCommand
             var request = options.CreateRequest(parsed);
             var settings = SettingsFile.Locate(parsed.GetValue(options.ConfigOption), request.Folder, request.Root)
                 ?? Path.Join(request.Folder, "spof.yml");
+            if (ScanScope.IsForLargerFolder(settings, request.Folder, request.Root) && parsed.GetValue(force))
+            {
+                throw new UserError(
+                    $"Nothing was written, because '{settings}' also applies to other folders. Run the command there, or create a spof.yml in the scanned folder."
+                );
+            }
+
             var draft = new SettingsDraft(request, settings, parsed.GetValue(force));
             using var progress = new ProgressLine(stderr, enabled: !options.IsSilent(parsed)).Start();
             var assessment = await draft.ScanAsync(progress, cancellationToken);
@@ -62,8 +69,14 @@ internal static class InitCommand
 
             var hasConfiguredBaseline = draft.Settings.BaselinePath is not null;
             var answeredRequest = request with { Settings = draft.Settings };
-            var setup = new RepositorySetup(answeredRequest, parsed.GetValue(force));
-            var settingsStep = draft.Save();
+            var files = new PendingFiles(request.Root);
+            var setup = new RepositorySetup(
+                answeredRequest,
+                options.CreateScope(parsed, answeredRequest),
+                files,
+                parsed.GetValue(force)
+            );
+            var settingsStep = draft.Save(files);
             var baselineStep = await setup.WriteBaselineAsync(settings, assessment, hasConfiguredBaseline, cancellationToken);
             var manifestStep = setup.AddToolManifest();
             SetupStep[] steps =
@@ -74,6 +87,7 @@ internal static class InitCommand
                 setup.WritePipeline(parsed.GetValue(ci)),
                 setup.AddAgentInstructions(parsed.GetValue(agents), isLocalTool: manifestStep.Action != SetupAction.Skipped),
             ];
+            files.Write();
             var warning = await FindWarningAsync(assessment, answeredRequest, cancellationToken);
             if (options.Output.IsJson(parsed))
             {

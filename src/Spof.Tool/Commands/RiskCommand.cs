@@ -7,6 +7,7 @@ using Spof.Files;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
+using Spof.Tool.Settings;
 
 namespace Spof.Tool.Commands;
 
@@ -132,7 +133,7 @@ internal static class RiskCommand
                     text =>
                         isInline
                             ? LineEdits.Insert(text, finding.PrimaryEvidence!.At.Line, addedText)
-                            : LineEdits.Append(text, addedText),
+                            : RiskEdits.AddEntry(text, addedText),
                     async () => (await ReassessAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     failureReason
                 );
@@ -293,27 +294,36 @@ internal static class RiskCommand
         {
             using var repositoryLock = await source.Scan.LockRepositoryAsync(parsed, stderr, cancellationToken);
             var request = source.CreateScanRequest(parsed);
-            var assessment = await source.LoadCompleteAsync(parsed, stderr, cancellationToken);
+            var config = parsed.GetValue(source.Scan.ConfigOption);
+            var risksFile = RisksFile.Locate(config, request.Folder, request.Root);
+            var scopeFile = File.Exists(risksFile) ? risksFile : SettingsFile.Locate(config, request.Folder, request.Root);
+            var assessment = await source.LoadCompleteAsync(parsed, request, scopeFile, stderr, cancellationToken);
 
             // Remove the entries from the bottom up, so that the line numbers of the remaining ones stay valid.
             SettingRemark[] stale = [.. assessment.System.Remarks.Where(r => r.IsStale).OrderByDescending(r => r.At)];
+            if (
+                stale.Length > 0
+                && assessment.System.Gaps.Any(gap => gap is { Subject: GapSubject.Packages, Kind: not GapKind.Note })
+            )
+            {
+                throw new UserError("Nothing was removed, because missing packages can hide findings. Run: dotnet restore");
+            }
+
+            var files = new PendingFiles(request.Root);
             var edits = new List<(string File, int Line, bool IsRemoved)>();
             foreach (var position in stale.Select(remark => remark.At))
             {
                 var file = Path.GetFullPath(position.Path, request.Folder);
-                var remainingText = RiskEdits.RemoveAcceptance(
-                    RepositoryFile.Read(request.Root, file),
-                    position.Line,
-                    file == RisksFile.Locate(parsed.GetValue(source.Scan.ConfigOption), request.Folder, request.Root)
-                );
+                var remainingText = RiskEdits.RemoveAcceptance(files.Read(file), position.Line, file == risksFile);
                 if (remainingText is not null)
                 {
-                    RepositoryFile.Write(request.Root, file, remainingText);
+                    files.Set(file, remainingText);
                 }
 
                 edits.Add((RepositoryFile.GetDisplayPath(file), position.Line, remainingText is not null));
             }
 
+            files.Write();
             if (source.Output.IsJson(parsed))
             {
                 var rows = edits.ToJsonArray(edit => new JsonObject

@@ -4,6 +4,7 @@ using System.Globalization;
 using Spof.Analysis.Acceptances;
 using Spof.Files;
 using Spof.Tool.Baselines;
+using Spof.Tool.Checkouts;
 using Spof.Tool.Output;
 using Spof.Tool.Risks;
 using Spof.Tool.Scanning;
@@ -16,6 +17,8 @@ internal sealed class ScanOptions
 {
     private const string VerbosityName = "--verbosity";
     private const string DiagnosticVerbosity = "diagnostic";
+
+    private bool _hasReportedRefusal;
 
     /// <summary>The options that select the folder, solution or project to scan.</summary>
     public PathOptions Input { get; }
@@ -336,7 +339,7 @@ internal sealed class ScanOptions
             ProjectFile = mappedProjectFile,
             Root = MapToEarlierRevision(root),
             Settings = effectiveSettings,
-            IgnoredFiles = Git.ListIgnoredFiles(root, folder),
+            WorkingTree = ReadWorkingTree(parsed, new(root, folder), effectiveSettings),
             Risks = LoadRisks(),
             RisksPath =
                 noConfig || parsed.GetValue(IgnoreAcceptancesOption)
@@ -405,6 +408,40 @@ internal sealed class ScanOptions
                 return read(parsed.GetValue(ConfigOption), folder, root);
             }
         }
+    }
+
+    /// <summary>Returns the scope of the scan that a command line requests.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="request">Its scan.</param>
+    /// <param name="narrowingOption">An option of the command itself that can hide findings; null for none.</param>
+    public ScanScope CreateScope(ParseResult parsed, ScanRequest request, string? narrowingOption = null)
+    {
+        Option[] harmless =
+        [
+            RootOption,
+            ConfigOption,
+            CurrentDateOption,
+            ExactEvaluationOption,
+            BinaryLogOption,
+            ResourceLimitFactorOption,
+        ];
+        var options = CreateFollowUpCommands(parsed, resultFile: null).Options.Select(option => option.Name);
+        narrowingOption ??= request.ShouldSkipRouteAnalysis ? NoRoutesOption.Name : null;
+        return new(request, narrowingOption ?? options.Except(harmless.Select(option => option.Name)).FirstOrDefault());
+    }
+
+    /// <summary>Reads the working tree. If Git refuses it, says so once, although a command can create several requests.</summary>
+    private WorkingTree ReadWorkingTree(ParseResult parsed, ScanRoot root, SpofSettings settings)
+    {
+        var tree = WorkingTreeReader.Read(root, settings);
+        if (tree.Refusal is { } refusal && !Interlocked.Exchange(ref _hasReportedRefusal, true))
+        {
+            parsed.InvocationConfiguration.Error.WriteLine(
+                $"spof: Git refuses this checkout, so each file that an ignore pattern may match counts as ignored: {SafeText.MakeSafe(refusal, 1000)}"
+            );
+        }
+
+        return tree;
     }
 
     /// <summary>Returns the settings with the Helm, Terraform and template options of the command line applied.</summary>
@@ -476,7 +513,7 @@ internal sealed class ScanOptions
         var folder = isFile ? Path.GetDirectoryName(fullPath)! : fullPath;
         var root = parsed.GetValue(RootOption) is { } specifiedRoot
             ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(specifiedRoot))
-            : FindRepositoryRoot(folder);
+            : WorkingTree.FindRepository(folder) ?? folder;
         if (!Directory.Exists(root) || !ScanRoot.IsSameOrUnder(root, folder))
         {
             throw new UserError($"The root '{root}' does not contain '{path}'.");
@@ -543,19 +580,5 @@ internal sealed class ScanOptions
         }
 
         return DateTimeOffset.FromUnixTimeSeconds(seconds).UtcDateTime;
-    }
-
-    private static string FindRepositoryRoot(string folder)
-    {
-        for (var candidate = folder; candidate is not null; candidate = Path.GetDirectoryName(candidate))
-        {
-            var git = Path.Combine(candidate, ".git");
-            if (Directory.Exists(git) || File.Exists(git))
-            {
-                return candidate;
-            }
-        }
-
-        return folder;
     }
 }

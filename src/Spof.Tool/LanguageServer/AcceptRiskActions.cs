@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Spof.Tool.Output;
 using Spof.Tool.Risks;
 
 namespace Spof.Tool.LanguageServer;
@@ -49,9 +48,10 @@ internal sealed class AcceptRiskActions(Workspace workspace, EditorClient client
 
         var until = result.Request.Today.AddDays(SuggestedDays);
         var acceptance = new DeclaredAcceptance(Owner: "", Reason: "", $"{until:O}", new SourcePosition("", 1));
-        var editedText = LineEdits.Append(text, RiskEdits.FormatRisksFileEntry(finding, acceptance, []));
+        var editedText = RiskEdits.AddEntry(text, RiskEdits.FormatRisksFileEntry(finding, acceptance, []));
         var (uri, end) = (DocumentUri.FromPath(file), new DocumentText(text).End);
-        TextEdit[] edits = [new(new(end, end), editedText[text.Length..])];
+        var keptLength = text.AsSpan().CommonPrefixLength(editedText);
+        TextEdit[] edits = [new(new(new DocumentText(text[..keptLength]).End, end), editedText[keptLength..])];
         var edit = exists
             ? new WorkspaceEdit(Changes: new() { [uri] = edits })
             : new WorkspaceEdit(DocumentChanges: [new CreateFile(uri), new TextDocumentEdit(new(uri, Version: null), edits)]);

@@ -26,7 +26,7 @@ internal static class OutputFile
             return;
         }
 
-        Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+        FileOwner.CreateFolder(Path.GetDirectoryName(target)!);
         using var file = new AtomicFileWriter(target);
         write(file.Stream);
         file.Stream.Flush(flushToDisk: true);

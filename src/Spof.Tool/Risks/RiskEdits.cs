@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Tool.Output;
 
 namespace Spof.Tool.Risks;
 
@@ -17,6 +18,25 @@ internal static partial class RiskEdits
             + entryPointsLine
             + $"  owner: {SettingEntry.Quote(acceptance.Owner!)}\n  reason: {SettingEntry.Quote(acceptance.Reason!)}\n  until: {acceptance.Until}\n"
             + ticketLine;
+    }
+
+    /// <summary>Returns the text of a risks file with one more entry, in the layout of its list.</summary>
+    /// <param name="text">The valid text of the file.</param>
+    /// <param name="entry">The result of <see cref="FormatRisksFileEntry"/>.</param>
+    public static string AddEntry(string text, string entry)
+    {
+        var entryLines = entry.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var start = GetListStartRegex().Match(text);
+        if (start.Groups["flow"] is { Success: true } bracket)
+        {
+            return text.Insert(bracket.Index + 1, $"{{ {string.Join(", ", entryLines.Select(line => line[2..]))} }}, ");
+        }
+
+        var empty = start.Groups["empty"];
+        text = text.Remove(empty.Index, empty.Length);
+        var end = GetDocumentEndRegex().Match(text) is { Success: true } marker ? marker.Index : text.Length;
+        var indented = string.Concat(entryLines.Select(line => $"{start.Groups["indent"]}{line}\n"));
+        return LineEdits.Append(text[..end], indented) + text[end..];
     }
 
     /// <summary>Formats a <c>spof:accept</c> comment for the manifest line of a finding.</summary>
@@ -108,6 +128,16 @@ internal static partial class RiskEdits
         var removedLastLine = lines.Count > 0 && lines.Count < line;
         return string.Join('\n', lines) + (removedLastLine ? "\n" : "");
     }
+
+    /// <summary>Matches the comments and markers at the start of a YAML file, and the first token of its list.</summary>
+    [GeneratedRegex(
+        @"\A\uFEFF?(?>(\s*(#.*|%.*|---(?=\s)))*)(\s*(?<empty>(\[\s*\]|~|null) *\r?\n?)|\s*(?<flow>\[)|(\s*\n)?(?<indent> *)-)",
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex GetListStartRegex();
+
+    [GeneratedRegex(@"^\.\.\.(?!\S)", RegexOptions.Multiline)]
+    private static partial Regex GetDocumentEndRegex();
 
     [GeneratedRegex("""\buntil["']?\s*[:=]\s*["']?(?<day>\d{4}-\d\d-\d\d)""", RegexOptions.IgnoreCase)]
     private static partial Regex GetExpiryDateRegex();

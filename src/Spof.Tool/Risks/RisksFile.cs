@@ -1,4 +1,5 @@
 using Spof.Analysis.Acceptances;
+using Spof.Tool.Scanning;
 using Spof.Tool.Settings;
 
 namespace Spof.Tool.Risks;
@@ -6,7 +7,7 @@ namespace Spof.Tool.Risks;
 /// <summary>Finds and reads <c>.spof/risks.yml</c>.</summary>
 internal static class RisksFile
 {
-    private static readonly string RelativePath = Path.Combine(".spof", "risks.yml");
+    private static readonly string[] RelativePaths = [Path.Combine(".spof", "risks.yml"), Path.Combine(".spof", "risks.yaml")];
 
     /// <summary>Loads the accepted risks. Returns none if the file does not exist.</summary>
     /// <param name="config">
@@ -21,9 +22,13 @@ internal static class RisksFile
     public static AcceptedRisks Load(string? config, string folder, string root, DateOnly today)
     {
         var file = Locate(config, folder, root);
-        return File.Exists(file)
-            ? RisksReader.Read(SettingsFile.GetDisplayPath(file, folder), SettingsFile.Read(file, root), today)
-            : AcceptedRisks.None;
+        if (!File.Exists(file))
+        {
+            return AcceptedRisks.None;
+        }
+
+        var risks = RisksReader.Read(SettingsFile.GetDisplayPath(file, folder), SettingsFile.Read(file, root), today);
+        return risks with { IsPartialAnalysis = ScanScope.IsForLargerFolder(file, folder, root) };
     }
 
     /// <summary>Loads the accepted risks of a multi-repository system from the folder of its <c>org.yml</c>.</summary>
@@ -47,6 +52,6 @@ internal static class RisksFile
             folder = root = Path.GetDirectoryName(Path.GetFullPath(config))!;
         }
 
-        return SettingsFile.FindInFolderOrParents([RelativePath], folder, root) ?? Path.Combine(folder, RelativePath);
+        return SettingsFile.FindInFolderOrParents(RelativePaths, folder, root) ?? Path.Combine(folder, RelativePaths[0]);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class Rescanner(ScanRequest original, ProgressLine? progress = n
 
     public ScanRoot Root { get; } = new(original.Root, original.Folder);
 
-    public IgnoredFiles IgnoredFiles => original.IgnoredFiles;
+    public IgnoredFiles IgnoredFiles => original.WorkingTree.Ignored;
 
     public CodeReaderOptions CreateCodeReaderOptions() =>
         ScanPipeline.CreateCodeReaderOptions(_request, new(_request.LimitFactor));

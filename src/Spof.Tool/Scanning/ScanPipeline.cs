@@ -136,7 +136,7 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
-        IgnoredFiles.Current = request.IgnoredFiles;
+        IgnoredFiles.Current = request.WorkingTree.Ignored;
         using var monitored = budget.StartMonitoring(PhaseTimer.ReadingPhase);
         var manifestOptions = CreateManifestReaderOptions(request, budget) with { Sources = sources };
         var manifests = Task.Run(() => ManifestReader.Read(manifestOptions, cancellationToken), cancellationToken);
@@ -150,6 +150,10 @@ internal static class ScanPipeline
             manifestModel = ManifestReader.Read(manifestOptions with { Catalogs = catalogs }, cancellationToken);
         }
 
+        manifestModel = manifestModel with
+        {
+            Gaps = [.. manifestModel.Gaps, .. request.WorkingTree.GetGaps(request.Settings.ExcludePatterns)],
+        };
         if (manifestModel.UnusedArguments is [var unused, ..])
         {
             throw new UserError($"No template or AppHost in the scanned files uses '{unused}'.");
@@ -238,7 +242,7 @@ internal static class ScanPipeline
             Environment = request.Environment ?? request.Settings.Environment ?? "Production",
             ConfiguredDeployments = request.Settings.Deployments,
             Include = request.Settings.IncludePatterns,
-            Exclude = request.Settings.ExcludePatterns,
+            Exclude = request.ExcludePatterns,
             Catalogs = [.. ReadParentCatalogs(request)],
             StoredIds =
             [
@@ -279,7 +283,7 @@ internal static class ScanPipeline
             CacheFolder = request.CacheFolder,
             Compilations = request.Compilations,
             Environment = request.Environment ?? request.Settings.Environment,
-            Exclude = request.Settings.ExcludePatterns,
+            Exclude = request.ExcludePatterns,
         };
 
     /// <summary>

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Code.Caching;
 using Spof.Files;
 using Spof.Tool.Baselines;
+using Spof.Tool.Checkouts;
 using Spof.Tool.Output;
 
 namespace Spof.Tool.Scanning;
@@ -21,8 +23,12 @@ internal sealed record ScanRequest
 
     public required SpofSettings Settings { get; init; }
 
-    /// <inheritdoc cref="Model.IgnoredFiles"/>
-    public IgnoredFiles IgnoredFiles { get; init; } = IgnoredFiles.None;
+    /// <inheritdoc cref="Checkouts.WorkingTree"/>
+    public WorkingTree WorkingTree { get; init; } = new();
+
+    /// <summary>The patterns of the paths that are not read: those of the settings, and the copies in the working tree.</summary>
+    public ImmutableArray<string> ExcludePatterns =>
+        [.. Settings.ExcludePatterns, .. WorkingTree.Copies.Select(copy => copy + "/")];
 
     /// <summary>The settings of the working tree, if <see cref="Settings"/> may have the gate of a base commit; otherwise null.</summary>
     public SpofSettings? ProposedSettings { get; init; }

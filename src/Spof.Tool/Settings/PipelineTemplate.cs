@@ -48,9 +48,18 @@ internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, strin
             );
         }
 
+        return text.Replace(FormatPathValue("."), FormatPathValue(scannedPath), StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns true if the text of a pipeline has the value that <see cref="Render"/> writes for a path.</summary>
+    public static bool Scans(string text, string scannedPath) =>
+        text.Contains(FormatPathValue(scannedPath), StringComparison.Ordinal);
+
+    private static string FormatPathValue(string scannedPath)
+    {
         // Each CI system expands expressions that start with a dollar sign, even in quotes. The scripts decode the path.
         var path = scannedPath.Replace("%", "%25", StringComparison.Ordinal).Replace("$", "%24", StringComparison.Ordinal);
         var quoted = path.All(char.IsAscii) ? $"\"{JsonEncodedText.Encode(path)}\"" : SettingEntry.Quote(path);
-        return text.Replace(": \".\"", $": {quoted}", StringComparison.Ordinal);
+        return $": {quoted}";
     }
 }

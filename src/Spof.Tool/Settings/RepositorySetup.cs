@@ -1,8 +1,9 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
+using Spof.Model.Json;
 using Spof.Tool.Baselines;
-using Spof.Tool.Commands;
 using Spof.Tool.Output;
 using Spof.Tool.Scanning;
 
@@ -30,11 +31,13 @@ internal sealed record SetupStep(SetupAction Action, string Name, string Reason)
     public string ActionName => Action.ToString().ToLowerInvariant();
 }
 
-/// <summary>Writes the files of <c>spof init</c>.</summary>
+/// <summary>Prepares the files of <c>spof init</c>.</summary>
 /// <remarks>Each method throws <see cref="UserError"/> if its file is outside the root or malformed.</remarks>
 /// <param name="request">The scanned repository.</param>
+/// <param name="scope">The scope of its scan.</param>
+/// <param name="files">Receives the new texts, which the caller writes.</param>
 /// <param name="overwrites">True to replace an existing configuration file and pipeline.</param>
-internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
+internal sealed class RepositorySetup(ScanRequest request, ScanScope scope, PendingFiles files, bool overwrites)
 {
     private const string PackageId = "spofanalyzers.tool";
 
@@ -79,10 +82,17 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             );
         }
 
-        // The baseline comes first, so spof.yml never names a file that could not be written.
-        BaselineCommand.Write(RepositoryFile.RequireInsideRoot(request.Root, file), baseline);
-        var updatedSettings = SettingsEditor.AddBaselineSetting(RepositoryFile.Read(request.Root, settingsPath));
-        RepositoryFile.Write(request.Root, settingsPath, updatedSettings);
+        await BaselineReplacement.VerifyAsync(
+            RepositoryFile.RequireInsideRoot(request.Root, file),
+            baseline,
+            request,
+            scope,
+            cancellationToken
+        );
+        using var json = new MemoryStream();
+        BaselineJson.Write(json, baseline);
+        files.Set(file, Encoding.UTF8.GetString(json.ToArray()));
+        files.Set(settingsPath, SettingsEditor.AddBaselineSetting(files.Read(settingsPath)));
         return new(
             SetupAction.Wrote,
             RepositoryFile.GetDisplayPath(file),
@@ -129,15 +139,22 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
         var branch = Path.Exists(Path.Join(request.Root, ".git"))
             ? Git.Run(request.Root, "symbolic-ref", "refs/remotes/origin/HEAD")
             : null;
+        scannedPath = scannedPath.StartsWith('-') ? $"./{scannedPath}" : scannedPath;
+        var file = Path.Join(request.Root, pipeline.Path);
+        if (request.Folder != request.Root && File.Exists(file) && !PipelineTemplate.Scans(files.Read(file), scannedPath))
+        {
+            return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), "It scans another path. Add this one by hand.");
+        }
+
         var text = pipeline.Render(
-            scannedPath.StartsWith('-') ? $"./{scannedPath}" : scannedPath,
+            scannedPath,
             request.ShouldRestorePackages,
             branch?.Trim().Replace("refs/remotes/origin/", "", StringComparison.Ordinal)
         );
         var restoreNote = request.ShouldRestorePackages
             ? "It restores packages, which runs the MSBuild code of each pull request."
             : "It restores no packages; 'spof init --restore' writes one that does.";
-        return CreateFile(Path.Join(request.Root, pipeline.Path), text, $"{pipeline.NextStep} {restoreNote}");
+        return CreateFile(file, text, $"{pipeline.NextStep} {restoreNote}");
     }
 
     /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
@@ -195,7 +212,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), AlreadyExistsMessage);
         }
 
-        RepositoryFile.Write(request.Root, file, text);
+        files.Set(file, text);
         return new(SetupAction.Wrote, RepositoryFile.GetDisplayPath(file), nextStep);
     }
 
@@ -208,7 +225,7 @@ internal sealed class RepositorySetup(ScanRequest request, bool overwrites)
             return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), "It already has an entry for spof.");
         }
 
-        RepositoryFile.Write(request.Root, file, add(text));
+        files.Set(file, add(text));
         return new(SetupAction.Wrote, RepositoryFile.GetDisplayPath(file), nextStep);
     }
 

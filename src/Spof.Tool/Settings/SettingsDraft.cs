@@ -56,16 +56,16 @@ internal sealed class SettingsDraft
     {
         _text = settings.Aggregate(_text, SettingsEditor.Add);
         var assessment = await ScanAsync(progress: null, cancellationToken);
-        if (!ReplacesFile)
+        if (!ReplacesFile && _text != _originalText)
         {
-            Save();
+            RepositoryFile.Write(_request.Root, FilePath, _text);
         }
 
         return assessment;
     }
 
-    /// <summary>Writes the file if its text has changed.</summary>
-    public SetupStep Save()
+    /// <summary>Adds the file to those that will be written, if its text has changed.</summary>
+    public SetupStep Save(PendingFiles files)
     {
         var name = RepositoryFile.GetDisplayPath(FilePath);
         if (_text == _originalText)
@@ -73,7 +73,7 @@ internal sealed class SettingsDraft
             return new(SetupAction.Kept, name, RepositorySetup.AlreadyExistsMessage);
         }
 
-        RepositoryFile.Write(_request.Root, FilePath, _text);
+        files.Set(FilePath, _text);
         return new(SetupAction.Wrote, name, "It holds your answers and the settings of the gate.");
     }
 }

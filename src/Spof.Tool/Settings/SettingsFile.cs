@@ -7,7 +7,13 @@ namespace Spof.Tool.Settings;
 /// <summary>Finds and reads <c>spof.yml</c> and the configuration files next to it.</summary>
 internal static class SettingsFile
 {
-    private static readonly string[] CandidateFileNames = ["spof.yml", "spof.yaml", Path.Combine(".config", "spof.yml")];
+    private static readonly string[] CandidateFileNames =
+    [
+        "spof.yml",
+        "spof.yaml",
+        Path.Combine(".config", "spof.yml"),
+        Path.Combine(".config", "spof.yaml"),
+    ];
 
     /// <summary>Loads the settings, or returns the defaults if there is no configuration file.</summary>
     /// <param name="explicitPath">

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Files;
 using Spof.Manifests.Containers;
 using Spof.Manifests.Scanning;
 using Spof.Shared;
@@ -23,8 +24,7 @@ internal sealed partial class FetchCommands(ScannedFiles files)
         ];
 
     /// <summary>Returns whether a path is in a folder that holds downloaded modules, which are not deployed by themselves.</summary>
-    public static bool IsVendored(string path) =>
-        path.Split('/').SkipLast(1).Any(name => name is VendorFolder or ".external_modules" or ".terragrunt-cache");
+    public static bool IsVendored(string path) => path.Split('/').SkipLast(1).Any(InputFileNames.VendorFolders.Contains);
 
     /// <summary>Returns the command that installs the remote modules of a Terraform root, or null.</summary>
     public static string? ForTerraformRoot(string folder)

@@ -36,21 +36,6 @@ public sealed class FixWriterTests
     }
 
     [Fact]
-    public void The_temporary_files_of_a_killed_run_are_deleted()
-    {
-        using var folder = new FixFolder(
-            ("a.yaml", "a"),
-            ($"a.yaml.{Guid.NewGuid():N}.partial", "A"),
-            ("a.yaml.mine.partial", "")
-        );
-
-        Write(folder, new FileChange("a.yaml", "a", "A"));
-
-        Assert.Equal("A", folder.Read("a.yaml"));
-        Assert.Equal(["a.yaml", "a.yaml.mine.partial"], ListFiles(folder));
-    }
-
-    [Fact]
     public void Each_file_is_renamed_after_those_that_it_needs_and_the_count_last()
     {
         var code = new ProposedEdit("lock")

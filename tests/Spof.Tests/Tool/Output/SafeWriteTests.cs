@@ -107,6 +107,52 @@ public sealed class SafeWriteTests : IDisposable
     }
 
     [Fact]
+    public async Task The_next_command_deletes_the_temporary_files_of_a_killed_one()
+    {
+        _shop.Write($"other/unchanged.yaml.{Guid.NewGuid():N}.partial", "left");
+        _shop.Write("deploy/app.yaml.mine.partial", "");
+        using (var running = new AtomicFileWriter(_shop.GetPath("report.html")))
+        {
+            await _shop.RunOnFolderAsync("fix", "--write");
+            running.Commit();
+        }
+
+        Assert.Equal(["app.yaml", "app.yaml.mine.partial", "report.html"], ListFiles());
+    }
+
+    [Fact]
+    public async Task Init_changes_no_file_if_one_cannot_be_written()
+    {
+        _shop.Write("spof.yml", "owner: team");
+        _shop.Write(".github/workflows", "This is no folder.\n");
+
+        var (code, _, error) = await _shop.RunOnFolderAsync("init", "--force");
+
+        Assert.Equal(2, code);
+        Assert.Contains("Nothing was written", error, StringComparison.Ordinal);
+        Assert.Equal("owner: team", File.ReadAllText(_shop.GetPath("spof.yml")));
+        Assert.Equal(["app.yaml", "spof.yml", "workflows"], ListFiles());
+    }
+
+    [Fact]
+    public async Task Root_does_not_become_the_owner_of_a_file()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess, "Only root can change an owner.");
+        await ExternalPrograms.RunAsync(_shop.Folder, ["chown", "-R", "1234:1235", "."]);
+        await ExternalPrograms.RunAsync(_shop.Folder, ["chown", "1236:1237", "deploy/app.yaml"]);
+
+        await _shop.RunOnFolderAsync("fix", "--unsafe", "--write");
+        await _shop.RunOnFolderAsync("init");
+
+        var (_, owners, _) = await ExternalPrograms.RunAsync(
+            _shop.Folder,
+            ["stat", "--printf", "%u:%g ", "deploy/app.yaml", "spof.yml", ".spof", ".spof/baseline.json"]
+        );
+        Assert.NotEqual(ShopFixture.Manifest, File.ReadAllText(_shop.GetPath("deploy/app.yaml")));
+        Assert.Equal("1236:1237 1234:1235 1234:1235 1234:1235 ", owners);
+    }
+
+    [Fact]
     public async Task A_lock_file_that_a_killed_command_left_does_not_block()
     {
         _shop.Write(RepositoryLock.FileName, "");

@@ -99,6 +99,32 @@ public sealed class RiskCommandTests : IDisposable
         Assert.Equal(2, (await RunRiskCommandAsync("list", "--expiring", "soon")).Code);
     }
 
+    [Theory]
+    [InlineData("risks.yml", "[]")]
+    [InlineData("risks.yml", "# kept\r\n[ ]\r\n")]
+    [InlineData("risks.yml", "\uFEFF--- [] # kept\n")]
+    [InlineData("risks.yml", "# kept\n---\n")]
+    [InlineData("risks.yml", "null # kept\n")]
+    [InlineData("risks.yml", "# kept\n\n  - ENTRY\n")]
+    [InlineData("risks.yml", "---\n - ENTRY\n...\n# kept\n")]
+    [InlineData("risks.yml", "[\n  ENTRY # kept\n]\n")]
+    [InlineData("risks.yml", "[ # kept\n]\n")]
+    [InlineData("risks.yaml", "- ENTRY")]
+    public async Task An_entry_is_added_to_any_form_of_the_list(string name, string text)
+    {
+        const string Entry = "{ rule: SPOF7001, node: orders-db, owner: earlier, reason: later, until: 2027-02-01 }";
+        _shop.Write($".spof/{name}", text.Replace("ENTRY", Entry, StringComparison.Ordinal));
+
+        var (code, _, error) = await AcceptAsync("web");
+
+        Assert.True(code == 0, error);
+        var (list, edited) = ((await RunRiskCommandAsync("list")).Out, File.ReadAllText(_shop.GetPath($".spof/{name}")));
+        Assert.Contains("team x", list, StringComparison.Ordinal);
+        Assert.Equal(text.Contains("ENTRY", StringComparison.Ordinal), list.Contains("earlier", StringComparison.Ordinal));
+        Assert.Equal(text.Contains("# kept", StringComparison.Ordinal), edited.Contains("# kept", StringComparison.Ordinal));
+        Assert.Single(Directory.GetFiles(_shop.GetPath(".spof")));
+    }
+
     [Fact]
     public async Task A_dry_run_writes_nothing()
     {

@@ -51,6 +51,49 @@ public sealed class IgnoredFileTests
         Assert.Contains("multi_az = false", folder.Read("db.tf"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("submodule")]
+    [InlineData("clone in a plain folder")]
+    [InlineData("refused")]
+    public async Task An_ignored_file_is_not_edited_in_any_kind_of_checkout(string kind)
+    {
+        const string Database = "resource \"aws_db_instance\" \"db\" {\n  engine = \"postgres\"\n  multi_az = false\n}\n";
+        using var folder = new FixFolder(
+            ("ops/.gitignore", "# local\n/db/[Ll]ocal.*\n"),
+            ("ops/db/local.tf", Database),
+            ("ops/db/main.tf", Database.Replace("\"db\"", "\"other\"", StringComparison.Ordinal))
+        );
+        await ExternalPrograms.CommitAsync(Path.Join(folder.Root, "ops"));
+        if (kind == "submodule")
+        {
+            await ExternalPrograms.CommitAsync(folder.Add(".gitmodules", "[submodule \"ops\"]\npath = ops\n").Root);
+        }
+        else if (kind == "refused")
+        {
+            File.AppendAllText(Path.Join(folder.Root, "ops/.git/config"), "[");
+        }
+
+        var (_, output, error) = await ShopFixture.RunAsync("fix", "--unsafe", "--write", "--path", folder.Root);
+
+        Assert.Contains("is ignored by Git", output, StringComparison.Ordinal);
+        Assert.Equal(kind == "refused", error.Contains("bad config", StringComparison.Ordinal));
+        Assert.Equal(Database, folder.Read("ops/db/local.tf"));
+        Assert.Contains("multi_az = true", folder.Read("ops/db/main.tf"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_comparison_names_the_cause_if_Git_refuses_the_checkout()
+    {
+        using var shop = new ShopFixture();
+        await ExternalPrograms.CommitAsync(shop.Folder);
+        File.AppendAllText(shop.GetPath(".git/config"), "[");
+
+        var (code, _, error) = await shop.ScanAsync("--since", "main");
+
+        Assert.Equal(2, code);
+        Assert.Matches("Git refuses this checkout: .*bad config.*\n$", error);
+    }
+
     [Fact]
     public async Task An_ignored_folder_that_the_user_scans_is_quoted()
     {
