@@ -31,7 +31,7 @@ internal static class UnreadFormatAdvice
     /// <summary>Returns the advice for a format, which is named as in a gap, such as "Helm".</summary>
     public static string GetAdvice(string format)
     {
-        const string Exclude = "and add the source files to 'exclude'";
+        const string Exclude = "and add the source files to 'inputs.manifests.exclude'";
 
         var step = Phrases.Capitalize(GetFirstStep(format));
         return format switch

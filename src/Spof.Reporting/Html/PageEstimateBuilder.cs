@@ -139,7 +139,10 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
                 figure.Source,
             }
         );
-        return new("Availabilities", "The inputs of the downtime estimates. To use your own, set 'availability' in spof.yml.")
+        return new(
+            "Availabilities",
+            "The inputs of the downtime estimates. To use your own, set 'availability' under 'nodes' in spof.yml."
+        )
         {
             Table = PageTable.Create(["What", "Availability", "Kind of figure", "Source"], rows),
         };

@@ -295,7 +295,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             RuleIds.ChangeAddsUnknown,
             component,
             problem,
-            "Keep one definition, or exclude the others in spof.yml.",
+            "Keep one definition, or add the others to 'inputs.manifests.exclude' in spof.yml.",
             [ChangeFinding.CreateEvidence(unknown.At!)]
         );
 

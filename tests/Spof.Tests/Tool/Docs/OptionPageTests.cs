@@ -10,7 +10,7 @@ public sealed partial class OptionPageTests
     private static readonly string Page = File.ReadAllText(Checkout.GetPath("docs", "analyzer-package.md"));
 
     /// <summary>The <c>.editorconfig</c> and global configuration keys that the rules read.</summary>
-    private static readonly string[] Keys =
+    internal static readonly string[] Keys =
     [
         .. typeof(DefaultRulesAnalyzer)
             .Assembly.GetType("SpofAnalyzers.Rules.OptionKeys", throwOnError: true)!
@@ -76,7 +76,7 @@ public sealed partial class OptionPageTests
     [GeneratedRegex(
         @"(?<![\w./-])(spof|SPOF\d{4})\.(?!(yml|yaml|json|sarif|txt|md|dll|catalog(ue)?|path|createReport)\b)[a-z]\w*"
     )]
-    private static partial Regex GetKeyRegex();
+    internal static partial Regex GetKeyRegex();
 
     [GeneratedRegex(@"[<`](?<name>Spof(Include|Analysis)\w+)[>` ]")]
     private static partial Regex GetPropertyRegex();
