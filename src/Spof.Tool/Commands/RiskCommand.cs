@@ -385,7 +385,9 @@ internal static class RiskCommand
     /// </remarks>
     private static Finding SelectSingleFinding(Finding[] found, string name)
     {
-        var findingsByPreference = found.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning));
+        // The acceptance of a finding covers its parts.
+        var wholes = found.Where(f => !found.Any(other => f.PartOf?.Contains(other.Fingerprint) == true));
+        var findingsByPreference = wholes.GroupBy(f => (f.NodeName == name, f.Level >= FindingLevel.Warning));
         var preferred = findingsByPreference.MaxBy(group => group.Key)!.ToArray();
         if (preferred is [var only])
         {

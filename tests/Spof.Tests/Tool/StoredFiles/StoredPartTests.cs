@@ -56,6 +56,14 @@ public sealed class StoredPartTests : IDisposable
     }
 
     [Fact]
+    public async Task A_third_party_is_accepted_by_its_name_together_with_its_client()
+    {
+        await ShopFixture.RunAsync("risk", "accept", "api.stripe.com", "--path", _rates.Root, "--owner", "shop", "--reason", "planned", "--until", "60d");
+
+        Assert.Equal([true], await ReadClientsAsync(client => client["acceptance"] is not null));
+    }
+
+    [Fact]
     public async Task A_result_of_version_1_1_still_shows_the_client()
     {
         var file = _rates.WithFile("spof.json", Fixture.ReadText("af013b10/FragileShop.json.gz"))["spof.json"];
