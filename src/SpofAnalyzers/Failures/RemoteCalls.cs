@@ -77,7 +77,7 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
             return server != Server.Database || !UsesOnlyLocalDatabases();
         }
 
-        return IsDatabaseCall(method, receiver) ? !UsesOnlyLocalDatabases() : IsModeledCall(method, receiver?.Type?.Name);
+        return IsDatabaseCall(method, receiver) ? !UsesOnlyLocalDatabases() : IsModeledCall(method, receiver?.Type);
     }
 
     private bool IsDatabaseCall(IMethodSymbol method, IOperation? receiver)
@@ -105,18 +105,27 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
             _ => false,
         };
 
-    /// <summary>Methods that poll for work are left out, because they wait until the server is available.</summary>
-    private bool IsModeledCall(IMethodSymbol method, string? receiver) =>
-        receiver is not null
-        && context.Options.Models.Libraries.Any(library =>
-            library.RemoteCalls is { } calls
-                ? calls.Contains(receiver, method.Name)
-                    && !calls.ReceiveMethodNames.Contains(method.Name)
-                    && library.MatchesPackage(method.ContainingAssembly?.Name ?? "")
-                : library is { Vendor: { } vendor, Namespaces: [_, ..] }
-                    && vendor.IsRemoteCall(method, library)
-                    && !vendor.LocalMethods.Contains(method.Name)
-        );
+    private bool IsModeledCall(IMethodSymbol method, ITypeSymbol? receiver) =>
+        receiver?.Name == DistributedCaches.InterfaceName
+            ? DistributedCaches.FindRegistrations(context, cancellationToken).Any()
+            : receiver is not null && context.Options.Models.Libraries.Any(library => IsCallOf(library, method, receiver));
+
+    /// <summary>Methods that poll for work or only queue a message are left out, because they wait until the server is back.</summary>
+    private bool IsCallOf(Library library, IMethodSymbol method, ITypeSymbol receiver) =>
+        library switch
+        {
+            { RemoteCalls: { } calls } => calls.Contains(receiver.Name, method.Name)
+                && !calls.ReceiveMethodNames.Concat(library.QueuingMethods).Contains(method.Name)
+                && library.MatchesPackage(method.ContainingAssembly?.Name ?? ""),
+            { Vendor: { } vendor, Namespaces: [_, ..] } => vendor.IsRemoteCall(method, library)
+                && !vendor.LocalMethods.Contains(method.Name),
+            { Server: { } server, Exceptions: [_, ..], Namespaces: [var root, ..] } => receiver.IsInNamespace(root)
+                && CallProtection.IsTask(method.ReturnType)
+                && method.Name is not ("DisposeAsync" or "CloseAsync")
+                && !library.LocalMembers.Concat(library.BuilderMembers).Contains(method.Name)
+                && context.Options.Models.GetClientTypeNames(server, receiver.Name).Contains(receiver.Name),
+            _ => false,
+        };
 
     /// <summary>Returns true if the program references SQLite or the in-memory provider, and the driver of no database server.</summary>
     private bool UsesOnlyLocalDatabases() =>

@@ -20,6 +20,8 @@ public sealed class RemoteCallTests
     [InlineData(Recovers, "System.Data.Common.DbDataSource source", "source.CreateCommand().CreateParameter();")]
     [InlineData(Recovers, "Microsoft.Data.Sqlite.SqliteConnection file", "file.Open(); file.CreateCommand().ExecuteNonQuery();")]
     [InlineData(ProcessEnds, "StackExchange.Redis.IDatabase redis", "await redis.StringGetAsync(\"a\");")]
+    [InlineData(ProcessEnds, "RabbitMQ.Client.IChannel channel", "await channel.QueuePurgeAsync(\"a\");")]
+    [InlineData(Recovers, "RabbitMQ.Client.IChannel channel", "await channel.DisposeAsync();")]
     public async Task A_call_of_a_library_fails_if_it_needs_a_server(string outcome, string client, string round) =>
         Assert.Equal(outcome, await FindOutcomeAsync(CreateWorker($"while (true) {{ {round} }}", parameters: client)));
 
@@ -61,6 +63,21 @@ public sealed class RemoteCallTests
                     $"while (true) {{ try {{ await StepAsync(); }} catch ({caught}) {{ }} }}",
                     "async Task StepAsync() { try { await Feed.ReadAsync(); } catch (Exception) { throw new FeedException(); } }"
                 ) + "class FeedException : Exception;"
+            )
+        );
+
+    [Theory]
+    [InlineData(ProcessEnds, "AddStackExchangeRedisCache(_ => { })")]
+    [InlineData(Recovers, "AddDistributedMemoryCache()")]
+    public async Task A_distributed_cache_fails_only_if_it_has_a_server(string outcome, string registration) =>
+        Assert.Equal(
+            outcome,
+            await FindOutcomeAsync(
+                CreateWorker(
+                    "while (true) await cache.GetAsync(\"a\");",
+                    parameters: "Microsoft.Extensions.Caching.Distributed.IDistributedCache cache"
+                ),
+                $"builder.Services.{registration};"
             )
         );
 

@@ -58,7 +58,19 @@ public sealed class StoredPartTests : IDisposable
     [Fact]
     public async Task A_third_party_is_accepted_by_its_name_together_with_its_client()
     {
-        await ShopFixture.RunAsync("risk", "accept", "api.stripe.com", "--path", _rates.Root, "--owner", "shop", "--reason", "planned", "--until", "60d");
+        await ShopFixture.RunAsync(
+            "risk",
+            "accept",
+            "api.stripe.com",
+            "--path",
+            _rates.Root,
+            "--owner",
+            "shop",
+            "--reason",
+            "planned",
+            "--until",
+            DateTime.UtcNow.AddDays(60).ToString("yyyy-MM-dd", CultureInfo.InvariantCulture)
+        );
 
         Assert.Equal([true], await ReadClientsAsync(client => client["acceptance"] is not null));
     }

@@ -228,7 +228,7 @@ class Callbacks(IServiceProvider services, SemaphoreSlim signal, ILogger<Callbac
     }
 }
 
-//# none | now SPOF5009 | A timer loop only puts messages in the local buffer of a Kafka producer
+//# none | A timer loop only puts messages in the local buffer of a Kafka producer
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(new ProducerBuilder<Null, string>(new ProducerConfig { BootstrapServers = builder.Configuration["Kafka"] }).Build());
 builder.Services.AddHostedService<Beats>();

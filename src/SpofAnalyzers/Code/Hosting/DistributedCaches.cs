@@ -1,4 +1,4 @@
-namespace SpofAnalyzers.Rules;
+namespace SpofAnalyzers.Code;
 
 /// <summary>Finds the registrations that back <c>IDistributedCache</c> with a server, such as Redis.</summary>
 internal static class DistributedCaches
