@@ -28,7 +28,7 @@ outputs:
 runs:
   using: composite
   steps:
-    - uses: actions/setup-dotnet@v5
+    - uses: actions/setup-dotnet@v6
       if: inputs.scan == 'true' && inputs.command == ''
       with: { dotnet-version: 11.x }
     # The runner empties its temporary folder for each job, so a self-hosted runner keeps nothing from a pull request.

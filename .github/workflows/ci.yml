@@ -17,7 +17,7 @@ jobs:
       # .ci/lint needs the history to find the new files.
       - uses: actions/checkout@v5
         with: { fetch-depth: 0 }
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - uses: actions/setup-node@v5
         with: { node-version: 26 }
@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - run: eng/long-tests
   unit-tests:
@@ -44,6 +44,6 @@ jobs:
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - run: dotnet test --filter-not-trait Category=EndToEnd

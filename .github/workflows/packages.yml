@@ -15,10 +15,10 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - run: dotnet pack -o artifacts/packages
-      # The package for musl stays, because the Native AOT builds for Linux require glibc.
+      # The packages for musl stay, because the Native AOT builds for Linux require glibc.
       - run: rm artifacts/packages/SpofAnalyzers.Tool.{linux-x64,linux-arm64,osx,win}*
       - uses: actions/upload-artifact@v6
         with: { name: portable, path: artifacts/packages }
@@ -39,7 +39,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - run: dotnet pack src/Spof.Tool -o artifacts/packages -p:Native=true
       - uses: actions/upload-artifact@v6

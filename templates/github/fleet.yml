@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
@@ -40,7 +40,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with: { dotnet-version: 11.x }
       - uses: actions/download-artifact@v7
         with: { pattern: shard-*, path: work, merge-multiple: true }
