@@ -36,6 +36,12 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         ("", "fails"),
     ];
 
+    /// <summary>
+    /// A field of a dot, variable or pipeline that is nil. Go gives it fields to any depth, whereas a field of a missing map
+    /// entry is an error.
+    /// </summary>
+    private static readonly Value FieldOfNothing = new((object?)null);
+
     private readonly Dictionary<string, List<TemplateStatement>> _templates = [];
 
     /// <summary>
@@ -439,9 +445,9 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                 ({ IsNull: true }, _, _) when IsValueOfMissingChart(call.Target) => Value.Null.WithUnknownReason(
                     MissingChartValue.Unknown
                 ),
-                ({ IsNull: true }, _, _) => call.Target is TemplateExpression.Call
+                ({ IsNull: true }, _, _) => call.Target is TemplateExpression.Call && !ReferenceEquals(target, FieldOfNothing)
                     ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{MaskIfSecret(call.Name)}")
-                    : target,
+                    : FieldOfNothing,
                 (not null, _, _) => throw new EvaluationException(
                     $"can't evaluate field {MaskIfSecret(call.Name)} in type {target.GetGoKind()}"
                 ),

@@ -826,6 +826,19 @@ public sealed class DeploymentTests
         );
 
     [Theory]
+    [InlineData("{{ include `count` .nothing }}")]
+    [InlineData("{{ template `count` }}")]
+    [InlineData("{{ (.Values.none).a.b | default 3 }}")]
+    [InlineData("{{ $none := .Values.none }}{{ $none.a.b.c | default 3 }}")]
+    public void Nothing_has_fields_to_any_depth(string replicas)
+    {
+        var template = "{{ define `count` }}{{ .a.b | default 3 }}{{ end }}" + CreateDeployment("desk", replicas);
+
+        Assert.Equal("desk 3", DescribeAnalyzedWorkloads(Read([.. Chart, ("chart/templates/desk.yaml", template)])));
+    }
+
+    [Theory]
+    [InlineData("{{ $all := .Values }}{{ $all.none.deep }}", "nil pointer evaluating interface {}.deep")]
     [InlineData("{{ .Values.none.deep }}", "nil pointer evaluating interface {}.deep")]
     [InlineData("{{ required \"Say the host\" .Values.host }}", "execution error: Say the host")]
     [InlineData("{{ fail (printf \"bad %s\" .Values.password) }}", "execution error: the template calls 'fail'.")]
