@@ -35,6 +35,8 @@ public sealed class FailureSimulationModel
                     (c, layout) => new DomainLayout(c, layout.Domains, layout.Instances, layout.IsComplete)
                 ),
         ];
+        PossibleLayouts = [.. index.DomainExposure.PossibleLayouts];
+        Jobs = [.. index.DomainExposure.Jobs];
         EntryPoints = [.. target.EntryPoints.Select(e => index.IndexOf(e.ComponentId))];
         Held =
         [
@@ -80,6 +82,11 @@ public sealed class FailureSimulationModel
     public int[] DomainParents { get; }
 
     public DomainLayout[] Layouts { get; }
+
+    /// <inheritdoc cref="DomainExposure.PossibleLayouts"/>
+    public DomainLayout[] PossibleLayouts { get; }
+
+    public JobDomains[] Jobs { get; }
 
     /// <summary>For each entry point, the index of its component, or -1 if it has none.</summary>
     public int[] EntryPoints { get; }
@@ -155,6 +162,9 @@ public sealed record HostedComponent(int Component, int[] Holders);
 /// The number of instances of a component in each listed domain. The layout is complete when no instance runs elsewhere.
 /// </summary>
 public sealed record DomainLayout(int Component, int[] Domains, int[] Instances, bool IsComplete);
+
+/// <summary>The only domains of one kind in which a job can run. It is down when all of them fail.</summary>
+public sealed record JobDomains(int Component, int[] Domains);
 
 /// <summary>The data needed to simulate overload cascades.</summary>
 /// <param name="Walks">The graphs for the read and write modes, ignoring load.</param>

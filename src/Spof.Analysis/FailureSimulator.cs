@@ -91,10 +91,11 @@ public static class FailureSimulator
             ],
             Services = new ServiceOutcomeBuilder(
                 index,
+                failed,
                 scenarios,
                 unresolvedCallSimulator.FindUnknownComponents(failed.GetFailedFunctions),
                 failedNodeWithoutCallers
-            ).Create(failed.Ids),
+            ).Create(),
             Outcomes = outcomes,
             Steps = CreatePropagationSteps(index, scenarios),
             Overloads = failed.Overloads.Steps,

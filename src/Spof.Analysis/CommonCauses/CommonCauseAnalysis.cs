@@ -1,4 +1,3 @@
-using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.Scenarios;
 
@@ -49,11 +48,17 @@ internal sealed class CommonCauseAnalysis
     {
         foreach (var domain in _index.Target.Domains)
         {
-            var domainIndex = _index.Domains.IndexOf(domain.Id);
-            if (_index.GetComponentsInDomain(domainIndex) is { Count: > 0 } componentsInDomain)
+            var failed = FailedNodeSet.FromNodes(_index, [new FailedNode(domain.Id)]);
+            int[] components =
+            [
+                .. _index.GetComponentsInDomain(_index.Domains.IndexOf(domain.Id)),
+                .. failed.Components.Keys,
+                .. failed.PossiblyFailed.Keys,
+            ];
+            if (components.Length > 0)
             {
                 yield return Simulate((CommonFailureCause)domain.Kind, domain.Id, domain.Name, graph =>
-                    GetFunctionsFailingWithDomain(graph, domainIndex, componentsInDomain)
+                    components.SelectMany(graph.GetComponentFunctions).Distinct().Where(f => failed.IsFunctionFailed(graph, f))
                 );
             }
         }
@@ -109,23 +114,6 @@ internal sealed class CommonCauseAnalysis
         CommonCauseFailure SimulateAll() =>
             Simulate(cause, id, name, graph =>
                 components.Concat(components.Select(c => graph.PrimaryFunctionByComponent[c])).Distinct()
-            );
-    }
-
-    private static IEnumerable<int> GetFunctionsFailingWithDomain(
-        FunctionGraph graph,
-        int domain,
-        IEnumerable<int> componentsInDomain
-    )
-    {
-        var kind = graph.Index.Domains.GetKind(domain);
-        return componentsInDomain
-            .SelectMany(c => (int[])[c, graph.PrimaryFunctionByComponent[c]])
-            .Distinct()
-            .Where(f =>
-                LeafCutSets.GetDomainThreshold(graph, f) is var threshold
-                && threshold != Redundancy.UnreachableThreshold
-                && graph.Index.Distributions[graph.ComponentByFunction[f]].CountFailedInstances(kind, domain, -1) >= threshold
             );
     }
 

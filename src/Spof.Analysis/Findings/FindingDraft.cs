@@ -1,5 +1,6 @@
 using Spof.Analysis.CutSets;
 using Spof.Analysis.Graphs;
+using Spof.Analysis.Scenarios;
 
 namespace Spof.Analysis.Findings;
 
@@ -79,7 +80,44 @@ internal sealed record FindingDraft
 
     public ImmutableSortedDictionary<string, string> Properties { get; init; } = ImmutableSortedDictionary<string, string>.Empty;
 
-    public Finding ToFinding(TargetAnalysis analysis)
+    private string[] FailedNodeIds => Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()];
+
+    public Finding ToFinding(TargetAnalysis analysis) => AddDomainExposure(analysis).Convert(analysis);
+
+    /// <summary>Adds the entry points of the <see cref="DomainExposure"/>, which the cut sets of a named domain do not include.</summary>
+    private FindingDraft AddDomainExposure(TargetAnalysis analysis)
+    {
+        var index = analysis.Index;
+        if (PossiblyDownEntryPoints is null || FailedNodeIds.Any(id => index.Domains.IndexOf(id) < 0))
+        {
+            return this;
+        }
+
+        var failed = FailedNodeSet.FromNodes(index, [.. FailedNodeIds.Select(id => new FailedNode(id))]);
+        if (failed.Components.Count + failed.PossiblyFailed.Count == 0)
+        {
+            return this;
+        }
+
+        return this with
+        {
+            EntryPoints =
+            [
+                .. EntryPoints.Concat(FindDown(Verdict).Select(e => index.Target.EntryPoints[e])).DistinctBy(e => e.Id),
+            ],
+            PossiblyDownEntryPoints = [.. PossiblyDownEntryPoints.Union(FindDown(OutageCertainty.Possible)).Order()],
+        };
+
+        IEnumerable<int> FindDown(OutageCertainty certainty) =>
+            Graphs
+                .Modes.Serving.Select(mode => analysis.Solutions[mode].GetSolution(certainty))
+                .Distinct()
+                .SelectMany(solution =>
+                    solution.EntryPointFinder.FindDownEntryPoints([.. failed.GetFailedFunctions(solution.Graph)])
+                );
+    }
+
+    private Finding Convert(TargetAnalysis analysis)
     {
         var target = analysis.Index.Target;
         var finding = CreateFinding(target, GetImpact(analysis.Index));
@@ -88,9 +126,8 @@ internal sealed record FindingDraft
             return finding;
         }
 
-        string[] failedNodeIds = Nodes.IsEmpty ? [NodeId] : [.. Nodes.Distinct()];
         var others = analysis.UnresolvedCallExposure.ClassifyEntryPoints(
-            failedNodeIds,
+            FailedNodeIds,
             PossiblyDownEntryPoints,
             MaxListedEntryPoints
         );

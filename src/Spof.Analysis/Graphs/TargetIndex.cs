@@ -80,6 +80,8 @@ internal sealed class TargetIndex
     /// <summary>The distribution of each component's instances over domains.</summary>
     public InstanceDistribution[] Distributions { get; }
 
+    public DomainExposure DomainExposure => field ??= new(this);
+
     /// <summary>The role that background work has for the entry points of each component.</summary>
     public BackgroundWork.BackgroundRole[] BackgroundRoles { get; }
 

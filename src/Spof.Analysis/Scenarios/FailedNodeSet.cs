@@ -12,6 +12,9 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     /// <summary>The components that go down because their remaining instances cannot carry the load.</summary>
     public ResultingOverloads Overloads { get; init; } = ResultingOverloads.None;
 
+    /// <summary>The most instances that fail because their zone or region is unknown, by component index.</summary>
+    public Dictionary<int, int> PossiblyFailed { get; private init; } = [];
+
     /// <summary>Resolves the IDs of failed components and domains to their indexes.</summary>
     /// <param name="index">The target, with all simulated fixes applied.</param>
     /// <param name="nodes">The components and domains that fail.</param>
@@ -43,7 +46,24 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
 
         var componentIds = components.Keys.Select(c => index.Components[c].Id);
         var ids = componentIds.Concat(domains.Select(index.Domains.GetId)).Distinct().Order(StringComparer.Ordinal);
-        return new([.. ids], components, index.Domains.MarkWithDescendants(domains));
+        var failed = new FailedNodeSet([.. ids], components, index.Domains.MarkWithDescendants(domains));
+        if (domains.Count == 0)
+        {
+            return failed;
+        }
+
+        foreach (var job in index.DomainExposure.FindFailedJobs(failed.Domains))
+        {
+            components[job] = Redundancy.UnreachableThreshold;
+        }
+
+        var includesZone = domains.Exists(domain => index.Domains.GetKind(domain) > FailureDomainKind.Host);
+        return includesZone
+            ? failed with
+            {
+                PossiblyFailed = index.DomainExposure.CountPossiblyFailedInstances(failed.Domains),
+            }
+            : failed;
     }
 
     public IEnumerable<int> GetFailedFunctions(FunctionGraph graph)
@@ -57,7 +77,7 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
         }
     }
 
-    private bool IsFunctionFailed(FunctionGraph graph, int function)
+    public bool IsFunctionFailed(FunctionGraph graph, int function)
     {
         var component = graph.ComponentByFunction[function];
         var threshold = LeafCutSets.GetDomainThreshold(graph, function);
@@ -77,7 +97,11 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
             return true;
         }
 
-        return graph.Case == AnalysisCase.WorstCase && CanFailWithHostInstance(graph.Index, graph.Index.Components[component]);
+        return graph.Case == AnalysisCase.WorstCase
+            && (
+                (PossiblyFailed.TryGetValue(component, out var possible) && possible >= threshold)
+                || CanFailWithHostInstance(graph.Index, graph.Index.Components[component])
+            );
     }
 
     /// <summary>
@@ -119,5 +143,9 @@ internal sealed record FailedNodeSet(ImmutableArray<string> Ids, Dictionary<int,
     /// <summary>Returns true if a hosting component loses any instance, because that one might host the component.</summary>
     private bool CanFailWithHostInstance(TargetIndex index, Component hosted) =>
         FindHostingComponents(index, hosted)
-            .Any(c => Components.GetValueOrDefault(c) > 0 || index.Distributions[c].CountFailedInstances(Domains) > 0);
+            .Any(c =>
+                Components.GetValueOrDefault(c) > 0
+                || PossiblyFailed.ContainsKey(c)
+                || index.Distributions[c].CountFailedInstances(Domains) > 0
+            );
 }

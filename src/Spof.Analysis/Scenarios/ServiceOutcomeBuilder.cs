@@ -4,21 +4,22 @@ namespace Spof.Analysis.Scenarios;
 
 /// <summary>Translates the result of a simulated failure into the state of each route of each service.</summary>
 /// <param name="index">The deployment to analyze.</param>
+/// <param name="failedNodes">The components and domains that fail first.</param>
 /// <param name="scenarios">One scenario for each mode, after the failure.</param>
 /// <param name="unresolvedCalls">The components with an unresolved call that may lead to something that is down.</param>
 /// <param name="failedWithUnknownCallers">The name of a failed component whose callers are unknown; null when there is none.</param>
 internal sealed class ServiceOutcomeBuilder(
     TargetIndex index,
+    FailedNodeSet failedNodes,
     Dictionary<OperationMode, ModeSimulation> scenarios,
     Dictionary<int, UnlinkedEndpoint> unresolvedCalls,
     string? failedWithUnknownCallers
 )
 {
     /// <summary>Returns the state of each service.</summary>
-    /// <param name="failedIds">The IDs of the components that failed first.</param>
-    public ImmutableArray<ServiceOutcome> Create(ImmutableArray<string> failedIds)
+    public ImmutableArray<ServiceOutcome> Create()
     {
-        var unreachedByService = FindUnreachedClients(failedIds);
+        var unreachedByService = FindUnreachedClients(failedNodes.Ids);
         return
         [
             .. index.Services.Services.Select(service => new ServiceOutcome(
@@ -127,8 +128,9 @@ internal sealed class ServiceOutcomeBuilder(
     private string DescribeCondition(List<int> path, Dependency? uncertain)
     {
         var services = index.Services;
+        var condition = failedNodes.PossiblyFailed.ContainsKey(path[0]) ? "runs there" : "does not fail over";
         return uncertain is null
-            ? $"if {services.GetName(index.Components[path[0]].Id)} does not fail over"
+            ? $"if {services.GetName(index.Components[path[0]].Id)} {condition}"
             : $"if {services.GetName(uncertain.From)} requires {services.GetName(uncertain.Targets[0])}";
     }
 }

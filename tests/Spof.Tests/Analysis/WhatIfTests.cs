@@ -210,13 +210,47 @@ public sealed class WhatIfTests
         );
     }
 
+    [Theory]
+    [InlineData("domain:zone/a", 1, EntryPointState.Up)]
+    [InlineData("domain:zone/a", 2, EntryPointState.PossiblyDown)]
+    [InlineData("domain:zone/a domain:zone/b", 1, EntryPointState.PossiblyDown)]
+    [InlineData("domain:region/north", 1, EntryPointState.PossiblyDown)]
+    public void Instances_whose_zone_is_unknown_may_fail_with_any(string domains, int together, EntryPointState expected)
+    {
+        var system = new SystemBuilder()
+            .AddDomain(FailureDomainKind.Region, "north")
+            .AddDomain(FailureDomainKind.Zone, "a")
+            .AddDomain(FailureDomainKind.Zone, "b")
+            .AddComponent("web", 2, placements: CreateUnnamedPlacement(FailureDomainKind.Zone, 1, together))
+            .AddEntryPoint("web");
+
+        Assert.Equal(expected, GetState(SimulateFailure(system, domains.Split(' ')), "web", OperationMode.Read));
+    }
+
+    [Theory]
+    [InlineData("domain:region/north", EntryPointState.Down)]
+    [InlineData("domain:region/south", EntryPointState.Up)]
+    [InlineData("domain:zone/a", EntryPointState.Up)]
+    public void A_job_fails_with_its_region_but_not_with_one_zone(string domain, EntryPointState expected)
+    {
+        var system = new SystemBuilder()
+            .AddDomain(FailureDomainKind.Region, "north")
+            .AddDomain(FailureDomainKind.Region, "south")
+            .AddDomain(FailureDomainKind.Zone, "a", "domain:region/north")
+            .AddComponent("nightly", 1, placements: CreatePlacement(FailureDomainKind.Region, ("north", 1)))
+            .AddEntryPoint("nightly", kind: EntryPointKind.ScheduledJob);
+
+        Assert.Equal(expected, GetState(SimulateFailure(system, domain), "nightly", OperationMode.Read));
+    }
+
     [Fact]
     public void A_zone_failure_takes_down_the_instances_on_its_hosts()
     {
         var system = new SystemBuilder()
             .AddDomain(FailureDomainKind.Zone, "a")
             .AddDomain(FailureDomainKind.Host, "h1", "domain:zone/a")
-            .AddDomain(FailureDomainKind.Host, "h2")
+            .AddDomain(FailureDomainKind.Zone, "b")
+            .AddDomain(FailureDomainKind.Host, "h2", "domain:zone/b")
             .AddComponent("one", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 2)))
             .AddComponent("two", 2, placements: CreatePlacement(FailureDomainKind.Host, ("h1", 1), ("h2", 1)))
             .AddEntryPoint("one")

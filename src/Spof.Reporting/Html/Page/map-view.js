@@ -209,7 +209,9 @@ function createDomainTable({ target, simulation, fix }) {
   ];
   const harmful = nodes.filter(node => results.get(node.id).length > 0).sort((a, b) => results.get(b.id).length - results.get(a.id).length);
   const harmless = nodes.filter(node => results.get(node.id).length === 0);
-  const unplaced = target.domains.length > 0 ? target.parts.filter(part => part.kind !== 'thirdparty' && part.shares.length === 0) : [];
+  const lacksZone = new Set(simulation.model.possibleLayouts.map((/** @type {{ component: number }} */ layout) => layout.component));
+  const isUnplaced = (/** @type {Part} */ part) => part.shares.length === 0 || lacksZone.has(simulation.positions.get(part.id));
+  const unplaced = target.domains.length > 0 ? target.parts.filter(part => part.kind !== 'thirdparty' && isUnplaced(part)) : [];
   const listNames = (/** @type {string} */ label, /** @type {string[]} */ names) =>
     names.length > 0 && h('p.actions', label, createPagedList('span.names', names, (/** @type {string} */ name) => h('span', keepWordsWhole(name)), 12));
   return all.length > 0 && h('section.sheet.failures', h('h2', 'Hosts, zones, regions and third parties'),

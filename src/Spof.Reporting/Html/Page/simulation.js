@@ -5,6 +5,16 @@ const READ = 0, WRITE = 1, START = 2;
 const NEVER = 2 ** 31 - 1, EVERY_INSTANCE = NEVER >> 2;
 const STATE_OF_WALK = [STOPPED, MAY_STOP, DEGRADED];
 
+/** Raises the number of failed instances of each component to what its layouts have in the lost domains. */
+function addLosses(instances, layouts, lostDomains) {
+  for (const layout of lostDomains.includes(true) ? layouts : []) {
+    const lost = layout.instances.filter((_, i) => lostDomains[layout.domains[i]]);
+    const count = layout.isComplete && lost.length === layout.domains.length ? EVERY_INSTANCE : lost.reduce((sum, n) => sum + n, 0);
+    if (count > (instances.get(layout.component) ?? 0)) instances.set(layout.component, count);
+  }
+  return instances;
+}
+
 /** Propagates failures through one dependency graph. Each node is a function that a component provides. */
 class Walk {
   constructor(walk, lists) {
@@ -69,16 +79,17 @@ class Simulation {
 
   /** Simulates a failure. `losses` maps component and domain IDs to the number of failed instances, where 0 means all. */
   lose(losses) {
-    const { model } = this, instances = this.#countFailedInstances(losses);
+    const { model } = this, lostDomains = this.#findLostDomains(losses), instances = this.#countFailedInstances(losses, lostDomains);
+    const atMost = addLosses(new Map(instances), model.possibleLayouts, lostDomains);
     const [certain = new Set(), perhaps = []] = model.loads.map(load => this.#findOverloaded(load, instances));
     const overloaded = new Set([...certain, ...perhaps]);
-    const possible = new Set([...overloaded, ...model.held.filter(held => held.holders.some(holder => instances.has(holder))).map(held => held.component)]);
-    const runs = model.walks.map((walks, mode) => walks.map((walk, w) => this.#getWalk(walk).run(mode, instances, STATE_OF_WALK[w] === MAY_STOP ? possible : certain)));
+    const possible = new Set([...overloaded, ...model.held.filter(held => held.holders.some(holder => atMost.has(holder))).map(held => held.component)]);
+    const runs = model.walks.map((walks, mode) => walks.map((walk, w) => this.#getWalk(walk).run(mode, ...STATE_OF_WALK[w] === MAY_STOP ? [atMost, possible] : [instances, certain])));
     const getModeFailure = (component, mode) => {
       const w = runs[mode].findIndex(run => run.getRound(component) >= 0);
       return w < 0 ? { state: UP, round: 0 } : { state: STATE_OF_WALK[w], round: runs[mode][w].getRound(component) };
     };
-    const isUnknown = model.unreached.some(id => losses.has(id)) ? () => true : this.#createUnknownPredicate(instances, possible, runs);
+    const isUnknown = model.unreached.some(id => losses.has(id)) ? () => true : this.#createUnknownPredicate(atMost, possible, runs);
     const getStates = component => [READ, WRITE, START].map(mode => Math.max(getModeFailure(component, mode).state, isUnknown(component) ? NOT_KNOWN : UP));
     return {
       instances,
@@ -95,19 +106,21 @@ class Simulation {
     return this.#walks.get(key);
   }
 
-  #countFailedInstances(losses) {
-    const { model } = this, instances = new Map();
+  #findLostDomains(losses) {
+    const { model } = this;
     const isLost = domain => domain >= 0 && (losses.has(model.domains[domain]) || isLost(model.domainParents[domain]));
-    const lostDomains = model.domains.map((_, domain) => isLost(domain));
+    return model.domains.map((_, domain) => isLost(domain));
+  }
+
+  #countFailedInstances(losses, lostDomains) {
+    const { model } = this, instances = new Map();
     for (const [id, count] of losses) {
       if (this.positions.has(id)) instances.set(this.positions.get(id), count || model.whole[this.positions.get(id)]);
     }
-    for (const layout of lostDomains.includes(true) ? model.layouts : []) {
-      const lost = layout.instances.filter((_, i) => lostDomains[layout.domains[i]]);
-      const count = layout.isComplete && lost.length === layout.domains.length ? EVERY_INSTANCE : lost.reduce((sum, n) => sum + n, 0);
-      if (count > (instances.get(layout.component) ?? 0)) instances.set(layout.component, count);
+    for (const job of model.jobs) {
+      if (job.domains.every(domain => lostDomains[domain])) instances.set(job.component, NEVER);
     }
-    return instances;
+    return addLosses(instances, model.layouts, lostDomains);
   }
 
   /** Returns the components whose load exceeds their remaining capacity. Repeats until no further component is overloaded. */
