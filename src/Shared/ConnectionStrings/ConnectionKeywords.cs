@@ -75,7 +75,7 @@ internal sealed class ConnectionKeywords
             }
 
             keywords ??= new ConnectionKeywords();
-            keywords.AddKeyword(NameTokenizer.ToLowerAlphanumeric(key), key, value);
+            keywords.AddKeyword(NameTokenizer.ToLowerAlphanumeric(key), key, SecretPairScanner.RemoveTrailingCredentials(value));
         }
 
         return keywords;

@@ -260,7 +260,9 @@ internal static class ConnectionStringParser
     /// </summary>
     private static void AddHostListEndpoints(string servers, int? port, string? database, List<ParsedEndpoint> endpoints)
     {
-        foreach (var piece in servers.Split([',', '(', ')'], StringSplitOptions.RemoveEmptyEntries))
+        // A password before the hosts may contain separators, and no part of it must become a host.
+        var hosts = servers.Substring(servers.LastIndexOf('@') + 1);
+        foreach (var piece in hosts.Split([',', '(', ')'], StringSplitOptions.RemoveEmptyEntries))
         {
             var text = piece.Trim();
 

@@ -22,6 +22,24 @@ internal static class SecretPairScanner
         return false;
     }
 
+    /// <summary>
+    /// Returns the value of a connection string keyword without the credentials that follow it if a semicolon is missing, as in
+    /// <c>Database=orders Password=x</c>.
+    /// </summary>
+    public static string RemoveTrailingCredentials(string value)
+    {
+        for (var i = value.IndexOf('=') < 0 ? value.Length : 1; i < value.Length; i++)
+        {
+            var followsSeparator = char.IsWhiteSpace(value[i - 1]) || value[i - 1] is ',' or ':' or '&';
+            if (followsSeparator && FindSensitiveValue(value, i, isConnectionString: true) is not null)
+            {
+                return value.Substring(0, i - 1).TrimEnd().TrimEnd(',');
+            }
+        }
+
+        return value;
+    }
+
     /// <summary>Returns the range of the value if a sensitive key starts at the given index. Otherwise, returns null.</summary>
     /// <param name="text">The text to scan.</param>
     /// <param name="keyStart">The index at which the key may start.</param>

@@ -75,6 +75,7 @@ internal static class TextRedactor
 
         if (schemeLength > 0)
         {
+            end = ExtendOverUserInfo(text, wordStart, wordStart + schemeLength, end);
             AppendRedactedUri(text, wordStart, wordStart + schemeLength, end, result);
             return end;
         }
@@ -98,6 +99,24 @@ internal static class TextRedactor
 
         return end;
     }
+
+    /// <summary>Returns the end of a URI whose password may contain a character that ends a word, such as a space.</summary>
+    private static int ExtendOverUserInfo(string text, int schemeStart, int start, int wordEnd)
+    {
+        var quote = schemeStart > 0 && text[schemeStart - 1] is '"' or '\'' ? text[schemeStart - 1] : '\n';
+        var limit = wordEnd;
+        while (limit < text.Length && text[limit] != quote && string.CompareOrdinal(text, limit, "://", 0, 3) != 0)
+        {
+            limit++;
+        }
+
+        var hostStart = UriEndpointParser.SkipUserInfo(text, start, limit, IsWebUri(text, schemeStart));
+        var hasPassword = hostStart > wordEnd && text.IndexOf(':', start, hostStart - start) >= 0;
+        return hasPassword ? FindWordEnd(text, hostStart, isUri: true) : wordEnd;
+    }
+
+    private static bool IsWebUri(string text, int schemeStart) =>
+        string.Compare(text, schemeStart, "http", 0, 4, StringComparison.OrdinalIgnoreCase) == 0;
 
     private static int FindWordEnd(string text, int position, bool isUri)
     {
@@ -130,8 +149,7 @@ internal static class TextRedactor
     /// <summary>Appends a redacted URI, or list of URIs without spaces, whose scheme ends at <paramref name="start"/>.</summary>
     private static void AppendRedactedUri(string text, int schemeStart, int start, int end, StringBuilder result)
     {
-        var isWeb = string.Compare(text, schemeStart, "http", 0, 4, StringComparison.OrdinalIgnoreCase) == 0;
-        var hostStart = UriEndpointParser.SkipUserInfo(text, start, end, isWeb);
+        var hostStart = UriEndpointParser.SkipUserInfo(text, start, end, IsWebUri(text, schemeStart));
         result.Append(text, schemeStart, start - schemeStart).Append(hostStart > start ? Redaction.Mask + "@" : "");
         var hostEnd = HostPortParser.IndexOfAnyOutsidePlaceholders(text, hostStart, end, '/', '?', '#', ',', ';');
         hostEnd = hostEnd < 0 ? end : hostEnd;
