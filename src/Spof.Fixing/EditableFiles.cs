@@ -54,7 +54,7 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
         {
             null => "is outside the repository root",
             _ when change.Path.Any(c => char.IsControl(c) || c == '"') => "has a name that cannot be shown",
-            var real when root.GetRelativePath(real).Split('/').Any(ForeignFolderNames.Contains) => "is vendored or generated",
+            var real when IsForeign(root.GetRelativePath(real)) => "is vendored or generated",
             _ when ignored.Contains(change.Path) => "is ignored by Git",
             _ when GetGeneratedMarkerRegex().IsMatch(change.Before.AsSpan(0, Math.Min(HeaderLength, change.Before.Length))) =>
                 "is generated",
@@ -66,6 +66,9 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
         };
         return problem is null ? null : new($"The file to change {problem}.", new(change.Path, 1));
     }
+
+    /// <summary>Returns true for a path in a folder of vendored or generated files.</summary>
+    public static bool IsForeign(string path) => path.Split('/').Any(ForeignFolderNames.Contains);
 
     private static bool IsReadOnly(string path) =>
         OperatingSystem.IsWindows() ? new FileInfo(path).IsReadOnly : !File.GetUnixFileMode(path).HasFlag(UnixFileMode.UserWrite);

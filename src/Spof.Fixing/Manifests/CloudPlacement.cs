@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Spof.Manifests.Clouds;
+using Spof.Manifests.Clouds.Arm;
 using Spof.Manifests.Containers;
-using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
 using Spof.Manifests.Yaml;
 
@@ -70,7 +70,7 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
             ];
         }
 
-        if (ManifestFileExtensions.IsJson(resource.At.Path))
+        if (ArmSources.HasJsonExtension(resource.At.Path))
         {
             return
             [
@@ -83,6 +83,14 @@ internal sealed partial class CloudPlacement(CloudDeployment deployment, CloudRe
             .TrimStart()
             .StartsWith("resource ", StringComparison.Ordinal);
         return isResourceBlock ? AddToBlock(resource.At, path, wanted, hasParent: !parent.IsNull) : [];
+    }
+
+    /// <summary>Returns the edit that makes Terraform ignore changes of attributes; null if the resource's block cannot be edited.</summary>
+    public TextEdit? IgnoreChanges(string[] attributes)
+    {
+        var edit = BlockEditor.IgnoreChanges(resource.At, attributes);
+        var text = ReadLines(resource.At.Path).ToString();
+        return edit.Apply(text) is { } edited && (edited == text || !EditableFiles.IsForeign(resource.At.Path)) ? edit : null;
     }
 
     private static bool IsBicep(string path) => path.EndsWith(".bicep", StringComparison.Ordinal);

@@ -136,11 +136,28 @@ internal sealed class CloudResourceEditor(
             }
         }
 
+        var maxChangedValues = changes.Count + sharedValueCount;
+        string[] ignored = [.. Evaluate(resource, rule, "ignore").Items.Select(attribute => attribute.Text!)];
+        if (changes.Count > 0 && ignored.Length > 0)
+        {
+            if (placement.IgnoreChanges(ignored) is { } lifecycle)
+            {
+                changes.Add([
+                    [lifecycle],
+                ]);
+            }
+            else
+            {
+                doubt =
+                    $"{doubt} Check that the resource ignores changes of {Phrases.FormatList(ignored)}, or later runs of 'terraform apply' fail.".TrimStart();
+            }
+        }
+
         var risk = Evaluate(resource, rule, "unsafe").Text;
         var description = new ProposedEdit(Evaluate(resource, rule, "summary").Text!)
         {
             ObjectNames = [Renderings.GetName(declared, deployment.Evaluation.Symbols)],
-            MaxChangedValues = changes.Count + sharedValueCount,
+            MaxChangedValues = maxChangedValues,
             SuitsAllEnvironments = Evaluate(resource, rule, "shared").Data is true,
             RaisesMaximum = Evaluate(resource, rule, "limited").Data is true,
             Caution = Evaluate(resource, rule, "caution").Text,

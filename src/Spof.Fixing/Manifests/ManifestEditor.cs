@@ -18,6 +18,8 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             .. sources.ScanContext!.Clouds.Analyzed.Concat(sources.ScanContext.Clouds.Variants).SelectMany(Renderings.Enumerate),
         ];
 
+    private SecretLineFinder SecretLines => field ??= new(sources);
+
     /// <summary>Returns the ways to make a change, in order of preference; none if the format has no such edit.</summary>
     /// <param name="targetId">The deployment target. It selects among workloads with the same ID.</param>
     /// <param name="ids">The IDs of a component, of which one is its <see cref="WorkloadDeclaration.Id"/>.</param>
@@ -147,7 +149,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             {
                 yield return edit.Description with
                 {
-                    Changes = changes,
+                    Changes = [.. changes.Select(SecretLines.Mark)],
                 };
             }
         }

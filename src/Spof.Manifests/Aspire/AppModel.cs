@@ -318,12 +318,12 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
                     Evaluation.AddGap(call.At, $"the project of '{resource.Name}' is not in the scanned files");
                 }
 
-                if (call.Name == "AddAzureFunctionsProject")
-                {
-                    Defer(resource, () => WithHostStorage(resource));
-                }
-
                 break;
+        }
+
+        if (call.Name is "AddAzureFunctionsProject" or "AddAzureFunctionsApp")
+        {
+            Defer(resource, () => WithHostStorage(resource));
         }
     }
 
@@ -331,14 +331,17 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
     {
         var argument = call[1, "value"].Data is InterpretedFunction ? Interpreter.CallFunction(call[1]) : call[1, "value"];
         var isSecret = call.Arguments.Index().Any(a => a.Item.Value.Data is true && IsSecretFlag(a.Item.Name, a.Index));
+        var key = call.Name != "AddParameter" && argument.Data is string name ? name : "Parameters:" + resource.Name;
+        var isLiteral = call.Name == "AddParameter" && argument.Data is string;
         if (isSecret)
         {
+            Evaluation.DeclaredSecrets?.Add(() =>
+                isLiteral ? argument with { At = argument.At ?? call.At } : Configuration.GetValue(key)
+            );
             return Interpreter.CreateUnknown($"the parameter '{resource.Name}' is secret");
         }
 
-        return call.Name == "AddParameter" && argument.Data is string
-            ? argument
-            : Configuration.GetValue(argument.Data as string ?? "Parameters:" + resource.Name);
+        return isLiteral ? argument : Configuration.GetValue(key);
 
         bool IsSecretFlag(string? argumentName, int position)
         {
@@ -352,7 +355,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
         }
     }
 
-    /// <summary>Assigns a shared storage account to an Azure Functions project that has no host storage.</summary>
+    /// <summary>Assigns a shared storage account to an Azure Functions app that has no host storage.</summary>
     private Value WithHostStorage(AppResource functions)
     {
         if (!functions.Environment[ResourceBuilderCallHandler.HostStorageVariableName].IsNull)

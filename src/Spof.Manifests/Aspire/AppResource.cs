@@ -94,6 +94,13 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
         set => SetMember(value);
     }
 
+    /// <summary>True for a Container Apps environment after <c>AsExpress</c>.</summary>
+    public Value IsExpress
+    {
+        get => this[nameof(IsExpress)];
+        set => SetMember(value);
+    }
+
     public Value HasHealthCheck
     {
         get => this[nameof(HasHealthCheck)];

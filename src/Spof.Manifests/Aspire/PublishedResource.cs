@@ -87,6 +87,11 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
     private Value Replicas =>
         ExplicitReplicas.DefaultIfNull(publisher.SupportsReplicas ? resource.Replicas : Value.Null).DefaultIfNull(1);
 
+    private Value IsExpress => environment?.IsExpress ?? Value.Null;
+
+    /// <summary>True if the minimum is zero, which is the default of Container Apps Express.</summary>
+    private bool ScalesToZeroByDefault => IsExpress.Data is true && ExplicitReplicas.IsNull && resource.Replicas.IsNull;
+
     private (ComponentKind Kind, string Technology)? StoreProduct =>
         ProductImages.FindProductByImage(Container.Image ?? resource.Integration.Type ?? "") is { } product
         && product.Kind.IsStore()
@@ -333,14 +338,19 @@ internal sealed class PublishedResource(AppModel model, AppResource resource, Ap
         {
             return workload with
             {
-                // The publishers for Container Apps set autoConfigureDataProtection.
+                // The publishers for Container Apps set autoConfigureDataProtection, except for Express.
                 Cloud = workload.Cloud! with
                 {
                     IsWorker = false,
-                    SharesDataProtectionKeys = publisher != AspirePublisher.AppService || workload.Cloud.SharesDataProtectionKeys,
+                    SharesDataProtectionKeys =
+                        (publisher != AspirePublisher.AppService && IsExpress.IsNull) || workload.Cloud.SharesDataProtectionKeys,
+                    UnknownKeySharingReason = IsExpress.Unknown?.Reason ?? workload.Cloud.UnknownKeySharingReason,
                 },
                 // The publisher derives the ingress from the endpoints of the project, which the app model does not show.
-                ScaleToZero = null,
+                // Express hosts only HTTP applications.
+                ScaleToZero = ScalesToZeroByDefault
+                    ? new(WakeUpTrigger.Requests, resource.ToEvidence(IsExpress.At, "Express, minimum 0 by default"))
+                    : null,
                 InstanceFix = CreateRedundancyRemedy(),
                 Volumes = Container.CreateVolumes(VolumeKind),
                 FailedChecks = workload.FailedChecks.RemoveAll(check =>

@@ -164,6 +164,9 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
                     )
                 );
                 break;
+            case "WithMember" when resource is { Kind: ResourceKind.Value, Integration.Type: "mongo" }:
+                ForEachResource(call[0], AddReplicaSetMember);
+                break;
             case "WithHostStorage":
                 SetEnvironmentVariable(HostStorageVariableName, call[0]);
                 break;
@@ -336,6 +339,9 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
                     Kind = resource.Kind == ResourceKind.Value ? resource.Kind : ResourceKind.External,
                 };
                 break;
+            case "AsExpress":
+                resource.IsExpress = TrueAtCallSite;
+                break;
             case "WithComputeEnvironment":
                 ForEachResource(call[0], other => resource.ComputeEnvironment = other);
                 break;
@@ -391,6 +397,19 @@ internal sealed class ResourceBuilderCallHandler(AppModel model, AppResource res
         }
 
         return true;
+    }
+
+    /// <summary>Adds a MongoDB server to a replica set, whose connection string lists all members. Aspire 17.0 only runs it locally.</summary>
+    private void AddReplicaSetMember(AppResource member)
+    {
+        resource.References.Add(member);
+        member.CommandLine.AddRange(new("--replSet", call.At), new(resource.Name, call.At));
+        var hosts = string.Join(',', resource.References.Select(server => $"{server.Host}:27017"));
+        resource.Given = new($"mongodb://{hosts}/?replicaSet={resource.Name}", call.At);
+        if (model.IsPublishMode)
+        {
+            member.UnknownReason = "Aspire cannot publish a MongoDB replica set";
+        }
     }
 
     private Value CreateComposeFile()

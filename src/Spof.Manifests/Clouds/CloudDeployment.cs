@@ -24,6 +24,9 @@ internal sealed record CloudResource(string Key, string Id, string Type, string 
     /// <summary>Gets a function that returns the region of the resource's provider or stack.</summary>
     public Func<Value> GetRegion { get; init; } = () => Value.Null;
 
+    /// <summary>Gets a function that returns the oldest possible version of the Terraform provider, or null if any is possible.</summary>
+    public Func<Version?> GetMinProviderVersion { get; init; } = () => null;
+
     /// <summary>
     /// Gets a function that returns the module calls that lead to the resource, innermost first. A module is given by its folder
     /// in Terraform, and by its file in Bicep.
@@ -342,6 +345,13 @@ internal sealed partial class CloudDeployment(
         value is { Unknown: null, Text: { } name }
         && EnvironmentNames.GetDistanceFromProduction(name) >= 0
         && !EnvironmentNames.AreEquivalent(name, environment);
+
+    /// <summary>Merges maps of parameter values, of which a later one overrides an earlier one.</summary>
+    public Value MergeInputs(Value[] layers)
+    {
+        Array.ForEach(layers, layer => evaluation.DeclaredSecrets?.AddAssignments(layer));
+        return ValueOperations.MergeObjects(layers);
+    }
 
     public void AddResource(CloudResource resource)
     {

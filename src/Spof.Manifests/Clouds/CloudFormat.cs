@@ -31,7 +31,7 @@ internal sealed class CloudFormat(
     public static CloudFormat Arm { get; } =
         new(
             "bicep or arm",
-            path => ArmSources.IsBicep(path) || ManifestFileExtensions.IsJson(path),
+            path => ArmSources.IsBicep(path) || ArmSources.HasJsonExtension(path),
             file => ArmSources.IsBicep(file.Path) || ArmSources.IsArmJson(file),
             (files, reading) => new ArmSources(files, reading).FindRoots()
         );

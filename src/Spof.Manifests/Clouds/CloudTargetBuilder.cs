@@ -28,6 +28,7 @@ internal sealed partial class CloudTargetBuilder
         var hosts = _components.Select(c => KeyValuePair.Create(c.Key, c.Value.Host)).Concat(_clusterMemberHosts).ToDictionary();
         ContainerMapper = new(_index, hosts, evaluation);
         ReportUnsupportedTypes(resources);
+        evaluation.DeclaredSecrets?.Add(() => Value.CreateList(_index.Resources.Select(resource => resource["secret_values"])));
     }
 
     public CloudContainerMapper ContainerMapper { get; }

@@ -31,7 +31,10 @@ internal sealed class EvaluationContext(
 
     public EvaluationBudget Budget { get; } = scanContext.Files.Budget.CreateUnitBudget(start, format);
 
-    public SecretMasker Secrets => field ??= new(symbols, Budget);
+    public SecretMasker Secrets => field ??= new(symbols, Budget, DeclaredSecrets);
+
+    /// <summary>The secrets that edits must not show; null if the scan makes no edits.</summary>
+    public DeclaredSecrets? DeclaredSecrets => scanContext.Sources?.Secrets;
 
     public HashSet<Gap> Gaps { get; } = [];
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Spof.Manifests.Scanning;
 using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Expressions;
@@ -9,43 +10,50 @@ namespace Spof.Manifests.Expressions;
 /// </summary>
 /// <param name="symbols">The table that creates the placeholders.</param>
 /// <param name="budget">The budget that is charged for expanding placeholders.</param>
-internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget budget)
+/// <param name="declared">Receives each secret; null if the scan makes no edits.</param>
+internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget budget, DeclaredSecrets? declared)
 {
-    /// <summary>The minimum length of a secret. Shorter inputs, such as a zone or a count, are not masked.</summary>
-    private const int MinSecretLength = 4;
+    /// <summary>The most digits of a count or zone. The analysis needs these numbers, so they are not masked.</summary>
+    private const int MaxCountDigits = 2;
 
-    /// <summary>The minimum length of a secret number. Shorter numbers are assumed to be counts or ports.</summary>
-    private const int MinSecretNumberLength = 6;
+    /// <summary>The length from which a secret is recognized inside another text. A shorter one would match by chance.</summary>
+    private const int MinContainedLength = 4;
 
-    /// <summary>Replaces the known strings in a sensitive input with placeholders. Keys and Booleans are unchanged.</summary>
-    public Value Mask(Value input) =>
-        budget
+    /// <summary>Replaces the known scalars in a sensitive input with placeholders. Keys, Booleans and counts are unchanged.</summary>
+    public Value Mask(Value input)
+    {
+        declared?.Add(() => input);
+        return budget
             .SpendOnTraversal(input)
             .Copy(scalar =>
-                scalar.Unknown is null && Unmask(scalar.Text)?.Length >= MinSecretLength ? MaskScalar(scalar) : scalar
+                scalar.Unknown is not null ? RegisterScalar(scalar)
+                : IsCount(scalar.Text) ? scalar
+                : MaskScalar(scalar)
             );
+    }
+
+    /// <summary>
+    /// Masks a value that passes between modules. These mark entire objects as secure, including the names and hosts that are
+    /// needed to link resources, so the strings in an object are only hidden in settings.
+    /// </summary>
+    public Value MaskModuleValue(Value value) => value.Text is null ? RegisterSecretSettings(value) : Mask(value);
 
     /// <summary>
     /// Records that the strings in a value must be hidden in settings. They may still name resources and hosts.
     /// </summary>
-    public Value RegisterSecretSettings(Value value) =>
-        budget
-            .SpendOnTraversal(value)
-            .Copy(scalar =>
-            {
-                if (scalar.Data is string { Length: >= MinSecretLength } secret && !bool.TryParse(secret, out _))
-                {
-                    symbols.SecretSettings.Add(secret);
-                }
-
-                return scalar;
-            });
+    public Value RegisterSecretSettings(Value value)
+    {
+        declared?.Add(() => value);
+        return budget.SpendOnTraversal(value).Copy(RegisterScalar);
+    }
 
     /// <summary>Determines whether the text contains a string that <see cref="RegisterSecretSettings"/> recorded.</summary>
     public bool ContainsSecretSetting(string text)
     {
         budget.Spend((long)symbols.SecretSettings.Count * (1 + (text.Length / 256)));
-        return symbols.SecretSettings.Any(secret => text.Contains(secret, StringComparison.OrdinalIgnoreCase));
+        return symbols.SecretSettings.Any(secret =>
+            secret.Length < MinContainedLength ? text == secret : text.Contains(secret, StringComparison.OrdinalIgnoreCase)
+        );
     }
 
     /// <summary>Returns the unmasked text for a comparison or lookup. The result must not become a value or an output.</summary>
@@ -91,8 +99,7 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
     /// <param name="isResource">Whether the text is part of a resource definition, whose names and hosts stay readable.</param>
     public Value Decode(Value text, Func<Value, Value> parse, bool isResource)
     {
-        // A single placeholder is one surrogate pair, so its length is 2.
-        if (text.Text?.Length != 2 || !ContainsSecret(text.Text))
+        if (!SymbolicValueTable.IsOnePlaceholder(text.Text) || !ContainsSecret(text.Text))
         {
             return parse(text);
         }
@@ -100,6 +107,9 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
         var document = parse(text with { Data = Unmask(text.Text) });
         return isResource ? RegisterSecretSettings(document) : document.Copy(MaskScalar);
     }
+
+    private static bool IsCount(string? text) =>
+        text is { Length: <= MaxCountDigits } && !text.AsSpan().ContainsAnyExceptInRange('0', '9');
 
     private static Value? TryCall(Func<Value[], Value?> function, Value[] arguments)
     {
@@ -136,6 +146,21 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
         || value.Map?.Any(e => ContainsSecret(e.Key) || ContainsSecret(e.Value)) == true
         || (value.Data as List<Value>)?.Exists(ContainsSecret) == true;
 
+    private Value RegisterScalar(Value scalar)
+    {
+        if (
+            scalar.Text is { } text
+            && !IsCount(text)
+            && !bool.TryParse(text, out _)
+            && !SymbolicValueTable.IsOnePlaceholder(text)
+        )
+        {
+            symbols.SecretSettings.Add(text);
+        }
+
+        return scalar;
+    }
+
     private Value MaskScalar(Value scalar) =>
         scalar.Data switch
         {
@@ -144,7 +169,7 @@ internal sealed class SecretMasker(SymbolicValueTable symbols, EvaluationBudget 
                 Data = symbols.MaskLiteralParts(Unmask(text)),
                 SerializedFrom = null,
             },
-            long or double when scalar.AsString.Length >= MinSecretNumberLength => scalar with
+            long or double when scalar.AsString.Length > MaxCountDigits => scalar with
             {
                 Data = symbols.GetSecretPlaceholder(scalar.AsString),
             },

@@ -36,6 +36,9 @@ internal sealed partial class SymbolicValueTable
 
     public static bool ContainsPlaceholder(string? text) => text.AsSpan().ContainsAnyInRange('\uDB80', '\uDBFF');
 
+    /// <summary>Returns true for a text that is one placeholder, which is a surrogate pair.</summary>
+    public static bool IsOnePlaceholder(string? text) => text?.Length == 2 && ContainsPlaceholder(text);
+
     /// <summary>Returns the unknown value for an identity. Equal identities return the same value.</summary>
     public Value GetOrCreateUnknown(string identity, string reason, string label = "") =>
         GetOrAddValue(identity, new(label, reason));

@@ -91,7 +91,8 @@ internal sealed class ConfigurationValueLookup(KubernetesObjectSet objects)
 
     private static string? GetScalarText(YamlNode node) => (node as YamlScalar)?.Value;
 
-    private static string? DecodeBase64(YamlNode node)
+    /// <summary>Returns the text in a value of a Secret's <c>data</c>; null if it is binary or is not valid base64.</summary>
+    public static string? DecodeBase64(YamlNode node)
     {
         if (node is not YamlScalar scalar)
         {

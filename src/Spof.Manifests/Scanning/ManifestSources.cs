@@ -14,6 +14,8 @@ public sealed class ManifestSources
     /// <summary>The rendered charts and overlays of all environments.</summary>
     internal IReadOnlyList<RenderedDeployment> ChartsAndOverlays { get; set; } = [];
 
+    internal DeclaredSecrets Secrets { get; private set; } = new();
+
     /// <summary>The scan that read the sources; null before the first one.</summary>
     internal ManifestScanContext? ScanContext { get; private set; }
 
@@ -21,6 +23,7 @@ public sealed class ManifestSources
     internal void Attach(ManifestScanContext scanContext)
     {
         ScanContext = scanContext;
+        Secrets = new();
         Workloads.Clear();
     }
 }

@@ -102,7 +102,7 @@ internal sealed partial class SuppressionReader
                 return FindYamlResourceLines(anchor, enclosingLines);
             case ".tf" or ".tofu" or ".bicep":
                 return GetBlockLines(enclosingLines[^1]);
-            case ".json" or ".template":
+            case ".json" or ".jsonc" or ".template":
                 return GetBlockLines(enclosingLines.Skip(1).FirstOrDefault(HasTypeProperty, anchor));
             default:
                 return GetBlockLines(anchor);

@@ -36,6 +36,14 @@ public sealed record FileChange(string Path, string Before, string After)
     /// <remarks>Its text comes from a template, so it cannot hold a secret.</remarks>
     public bool IsNewFile { get; init; }
 
+    /// <summary>The lines of <see cref="Before"/> that hold a declared secret, trimmed. They are not part of the equality.</summary>
+    public ImmutableHashSet<string> SecretLines { get; init; } = [];
+
+    public bool Equals(FileChange? other) =>
+        other is not null && (Path, Before, After, IsNewFile) == (other.Path, other.Before, other.After, other.IsNewFile);
+
+    public override int GetHashCode() => HashCode.Combine(Path, Before, After, IsNewFile);
+
     /// <summary>Edits the text of a file, and keeps its byte order mark.</summary>
     /// <param name="path">The path of the file.</param>
     /// <param name="text">The current text; null if the file cannot be read.</param>
@@ -55,10 +63,17 @@ public sealed record FileChange(string Path, string Before, string After)
     public static ImmutableArray<FileChange> Combine(IEnumerable<FileChange> changes) =>
         [
             .. changes
-                .GroupBy(change => change.Path, (_, steps) => steps.First() with { After = steps.Last().After })
+                .GroupBy(change => change.Path, (_, steps) => steps.Aggregate(Chain))
                 .Where(change => change.Before != change.After)
                 .OrderBy(change => change.Path, StringComparer.Ordinal),
         ];
+
+    private static FileChange Chain(FileChange first, FileChange next) =>
+        first with
+        {
+            After = next.After,
+            SecretLines = first.SecretLines.Union(next.SecretLines),
+        };
 }
 
 /// <summary>The reason why an edit is not made.</summary>

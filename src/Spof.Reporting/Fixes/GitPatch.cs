@@ -15,8 +15,8 @@ public static class GitPatch
             let lines = TextHunk.SplitLines(change.Before)
             from hunk in TextHunk.FromChange(change)
             where
-                hunk.Added.Any(line => TextHunk.MayHoldSecret(change.Path, line))
-                || Enumerable.Range(hunk.Line - 1, hunk.Removed.Length + 1).Any(index => MayHoldSecret(change.Path, lines, index))
+                hunk.Added.Any(line => TextHunk.MayHoldSecret(change, line))
+                || GetRequiredLines(hunk, lines.Length).Any(index => MayHoldSecret(change, lines, index))
             select new SourcePosition(change.Path, hunk.Line);
         return secrets.FirstOrDefault();
     }
@@ -38,7 +38,13 @@ public static class GitPatch
         return patch.ToString();
     }
 
-    private static bool MayHoldSecret(string path, string[] lines, int index)
+    /// <summary>
+    /// Returns the indexes of the removed lines and of the one that follows. Git also needs the line of a file that has only one.
+    /// </summary>
+    private static IEnumerable<int> GetRequiredLines(TextHunk hunk, int lineCount) =>
+        lineCount == 1 ? [0] : Enumerable.Range(hunk.Line - 1, hunk.Removed.Length + 1);
+
+    private static bool MayHoldSecret(FileChange change, string[] lines, int index)
     {
         if (index >= lines.Length)
         {
@@ -48,8 +54,8 @@ public static class GitPatch
         // In a list of environment variables, the name is on the line before the value.
         var isValueOfVariable = index > 0 && lines[index].TrimStart().StartsWith("value", StringComparison.Ordinal);
         var name = isValueOfVariable ? lines[index - 1].Split(':', '=')[^1].Trim() : "";
-        return TextHunk.MayHoldSecret(path, lines[index])
-            || (isValueOfVariable && TextHunk.MayHoldSecret(path, $"{name}: value"))
+        return TextHunk.MayHoldSecret(change, lines[index])
+            || (isValueOfVariable && TextHunk.MayHoldSecret(change, $"{name}: value"))
             || IsInBlockScalar(lines, index);
     }
 
@@ -70,7 +76,7 @@ public static class GitPatch
         var offset = 0;
         while (hunks.TryPeek(out var first))
         {
-            var hasLeadingContext = first.Line > 1 && !MayHoldSecret(change.Path, lines, first.Line - 2);
+            var hasLeadingContext = first.Line > 1 && !MayHoldSecret(change, lines, first.Line - 2);
             var start = first.Line - (hasLeadingContext ? 2 : 1);
             var body = new List<string>();
             var next = start;

@@ -74,24 +74,57 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         {
             Before = text,
             After = string.Concat(lines),
+            SecretLines = change.SecretLines.Union(
+                others.Where(other => other.ChangesSecretLine(change)).SelectMany(other => other.Added, (_, line) => line.Trim())
+            ),
         };
     }
 
     /// <summary>Returns the replacements that make a change, or null if the new text would show a secret.</summary>
     public static List<TextReplacement>? ListReplacements(IEnumerable<FileChange> changes)
     {
-        var replacements = changes
-            .SelectMany(FromChange, (change, hunk) => (change.IsNewFile, Edit: hunk.ToReplacement()))
-            .ToList();
-        return replacements.Exists(item =>
-            !item.IsNewFile && SplitLines(item.Edit.Text).Any(line => MayHoldSecret(item.Edit.Start.Path, line))
-        )
-            ? null
-            : replacements.ConvertAll(item => item.Edit);
+        var hunks = changes.SelectMany(FromChange, (change, hunk) => (Change: change, Hunk: hunk)).ToList();
+        return hunks.TrueForAll(item => item.Change.IsNewFile || item.Hunk.CanShowReplacement(item.Change))
+            ? hunks.ConvertAll(item => item.Hunk.ToReplacement())
+            : null;
     }
 
     /// <summary>Returns the hunk without the characters that stay the same at its start and end.</summary>
     public TextReplacement ToReplacement()
+    {
+        var (before, after, start, commonEnd) = Compare();
+        return new(GetPosition(start), GetPosition(before.Length - commonEnd), after[start..^commonEnd]);
+
+        SourcePosition GetPosition(int offset) =>
+            new(Path, Line + before.AsSpan(0, offset).Count('\n'), offset - before.AsSpan(0, offset).LastIndexOf('\n'));
+    }
+
+    /// <summary>
+    /// Returns the word that the hunk replaces and its new text, or only the new text of an insertion. Returns null if the hunk
+    /// replaces more, which can include the values between two changes.
+    /// </summary>
+    internal (string Old, string New)? FindChangedValue()
+    {
+        var (before, after, start, commonEnd) = Compare();
+        if (start + commonEnd < before.Length)
+        {
+            start -= before[..start].Reverse().TakeWhile(char.IsLetterOrDigit).Count();
+            commonEnd -= before[^commonEnd..].TakeWhile(char.IsLetterOrDigit).Count();
+        }
+
+        return before[start..^commonEnd].All(char.IsLetterOrDigit) ? (before[start..^commonEnd], after[start..^commonEnd]) : null;
+    }
+
+    /// <summary>Returns true if a removed line may hold a secret, which the added lines may then repeat.</summary>
+    internal bool ChangesSecretLine(FileChange change) => Array.Exists(Removed, line => MayHoldSecret(change, line));
+
+    /// <summary>Returns true if the text of <see cref="ToReplacement"/> holds no secret.</summary>
+    internal bool CanShowReplacement(FileChange change) =>
+        (FindChangedValue() is not null || !ChangesSecretLine(change))
+        && !SplitLines(ToReplacement().Text).Any(line => MayHoldSecret(change, line));
+
+    /// <summary>Returns both texts, and the numbers of characters that they share at their start and at their end.</summary>
+    private (string Before, string After, int Start, int CommonEnd) Compare()
     {
         var (before, after) = (string.Concat(Removed).TrimStart('\uFEFF'), string.Concat(Added).TrimStart('\uFEFF'));
         var start = before.AsSpan().CommonPrefixLength(after);
@@ -100,10 +133,7 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
             .Zip(after[start..].Reverse())
             .TakeWhile(pair => pair.First == pair.Second)
             .Count();
-        return new(GetPosition(start), GetPosition(before.Length - commonEnd), after[start..^commonEnd]);
-
-        SourcePosition GetPosition(int offset) =>
-            new(Path, Line + before.AsSpan(0, offset).Count('\n'), offset - before.AsSpan(0, offset).LastIndexOf('\n'));
+        return (before, after, start, commonEnd);
     }
 
     /// <summary>Adjacent hunks conflict unless both only replace lines, because the order of added lines would be a guess.</summary>
@@ -120,11 +150,19 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         return lines[^1].Length == 0 ? complete : [.. complete, lines[^1]];
     }
 
-    /// <summary>Returns true if redaction would change a line, or if it assigns a value to a name such as "password".</summary>
-    internal static bool MayHoldSecret(string path, string line)
+    /// <summary>
+    /// Returns true if a line holds a declared secret, if redaction would change it, or if it assigns a value to a name such as
+    /// "password".
+    /// </summary>
+    internal static bool MayHoldSecret(FileChange change, string line)
     {
         var text = line.Trim();
-        if (path.EndsWith(".cs", StringComparison.Ordinal))
+        if (change.SecretLines.Contains(text))
+        {
+            return true;
+        }
+
+        if (change.Path.EndsWith(".cs", StringComparison.Ordinal))
         {
             return Redaction.RedactCodeLine(text) != text;
         }

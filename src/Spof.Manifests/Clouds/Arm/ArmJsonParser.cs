@@ -35,10 +35,13 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
         var template = new ArmTemplate(root.At.Path);
         foreach (var (name, at, parameter) in root["parameters"]?.Entries ?? [])
         {
-            var isSecure = parameter["type"]?.Text?.StartsWith("secure", StringComparison.OrdinalIgnoreCase) == true;
-            template.Parameters.Add(new(name, ReadDefaultValue(root, parameter), isSecure, at));
+            template.Parameters.Add(new(name, ReadDefaultValue(root, parameter), at));
+            template.TypeParts.AddRange(ReadTypeParts(template.Parameters[^1].TypeName, "", parameter));
         }
 
+        template.TypeParts.AddRange(
+            (root["definitions"]?.Entries ?? []).SelectMany(type => ReadTypeParts(type.Key, "", type.Value))
+        );
         foreach (var variable in ReadObject(root["variables"]?.Entries ?? []).Properties)
         {
             template.Variables[(variable.Key as LiteralExpression)?.Value.Text ?? ""] = variable;
@@ -58,6 +61,7 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
                 ? new ForExpression(ReadCopyLoop(copy, CopyIndexVariablePrefix), ReadValue(copy["input"]))
                 : ReadValue(output["value"]);
             template.Outputs[name] = new(null, value, at);
+            template.SecureOutputs.UnionWith(IsSecure(output) ? [name] : []);
         }
 
         AddResources(template, root["resources"], null);
@@ -126,6 +130,18 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
         return TryConsume("[") ? ExpectAfter(ReadExpression(), "]") : null;
     }
 
+    private static bool IsSecure(YamlNode type) =>
+        GetPropertyIgnoreCase(type, "type")?.Text?.StartsWith("secure", StringComparison.OrdinalIgnoreCase) == true;
+
+    private static string GetTypeName(YamlNode type) => type["$ref"]?.Text?.Split('/')[^1] ?? "";
+
+    private static IEnumerable<ArmTypePart> ReadTypeParts(string owner, string property, YamlNode type) =>
+        [
+            new(owner, property, IsSecure(type) ? ArmTypePart.Secure : GetTypeName(type)),
+            .. (type["properties"]?.Entries ?? []).SelectMany(inner => ReadTypeParts(owner, inner.Key, inner.Value)),
+            .. type["items"] is { } items ? ReadTypeParts(owner, property, items) : [],
+        ];
+
     /// <summary>Reads the default of a parameter. A nullable parameter defaults to a null literal.</summary>
     private static Expression? ReadDefaultValue(YamlNode root, YamlNode parameter)
     {
@@ -134,8 +150,7 @@ internal sealed class ArmJsonParser(string text, SourcePosition start) : Express
             return ReadValue(defaultValue);
         }
 
-        var typeName = parameter["$ref"]?.Text?.Split('/')[^1] ?? "";
-        var nullable = parameter["nullable"] ?? root.Find("definitions", typeName, "nullable");
+        var nullable = parameter["nullable"] ?? root.Find("definitions", GetTypeName(parameter), "nullable");
         return nullable?.BooleanValue == true ? new LiteralExpression(Value.Null) : null;
     }
 

@@ -22,6 +22,9 @@ internal sealed record ArmModuleCall(ArmTemplate Template, Value Inputs, Value R
     /// <summary>Gets the caller's loop variables if this nested template uses the outer evaluation scope; else null.</summary>
     public BindingScope? OuterScope { get; init; }
 
+    /// <summary>Gets the values that a Bicep parameter file inherits through <c>extends</c>; null for a template.</summary>
+    public Value? Base { get; init; }
+
     /// <summary>Gets the resource that stands for the module if its template is not available; otherwise, null.</summary>
     public CloudResource? InferredResource { get; init; }
 }
@@ -71,9 +74,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
             template.Parameters.Count + template.Variables.Count + template.Resources.Count + template.Outputs.Count;
         Context.Budget.Spend(BudgetStepsPerDeclaration * (1 + declarationCount));
         template.Errors.ForEach(error => Context.AddGap(error.Position, error.Message, GapKind.Error));
-        template.Parameters.ForEach(parameter =>
-            Parameters.DeclareMember(parameter.Name, parameter.At, () => ResolveParameter(parameter))
-        );
+        template.Parameters.ForEach(DeclareParameter);
         foreach (var (name, variable) in template.Variables)
         {
             _variables.DeclareMember(name, variable.At, () => EvaluateProperty(variable, scope: null));
@@ -84,8 +85,9 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
         );
         foreach (var (name, output) in template.Outputs)
         {
-            Outputs.DeclareMember(name, output.At, () => EvaluateProperty(output, call.OuterScope));
+            Outputs.DeclareMember(name, output.At, () => ResolveOutput(name, output));
         }
+
         template.Resources.ForEach(resource =>
             _resources.DeclareMember(resource.SymbolicName, resource.At, () => ExpandResource(resource))
         );
@@ -103,6 +105,14 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
     public LazyObject Parameters { get; }
 
     public LazyObject Outputs { get; }
+
+    private ILookup<string, ArmTypePart> TypeParts =>
+        field ??= _call
+            .Template.Imports.Select(import => import.File)
+            .Distinct()
+            .SelectMany(file => _sources.OpenTemplate(ResolveRelativePath(file), Context)?.TypeParts ?? [])
+            .Concat(_call.Template.TypeParts)
+            .ToLookup(part => part.Owner);
 
     private string SubscriptionResourceId =>
         "/subscriptions/" + CreateDeploymentTimeUnknown("subscription().subscriptionId").Text;
@@ -140,6 +150,7 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
     protected override Value? ResolveName(string name) =>
         Parameters[name]
         ?? _variables[name]
+        ?? (name == "base" ? _call.Base : null)
         ?? _resources[name]
         ?? _resources[
             _resources.MemberNames.FirstOrDefault(nested => nested.EndsWith("::" + name, StringComparison.Ordinal)) ?? ""
@@ -423,18 +434,40 @@ internal sealed class ArmModuleEvaluator : ExpressionEvaluator
             .FirstOrDefault(handle => name.Equals(FindMember(handle, "name")?.Text, StringComparison.OrdinalIgnoreCase));
     }
 
-    private Value ResolveParameter(ArmParameterDeclaration parameter)
+    private void DeclareParameter(ArmParameterDeclaration parameter)
+    {
+        var secure = new SecureParts(parameter.TypeName, TypeParts);
+        Parameters.DeclareMember(parameter.Name, parameter.At, () => ResolveParameter(parameter, secure));
+        if (secure.IsWholeValue)
+        {
+            Context.DeclaredSecrets?.AddInput(
+                parameter.Name,
+                () => parameter.Default is null ? null : Evaluate(parameter.Default, null),
+                () => FindMember(_call.Inputs, parameter.Name)
+            );
+        }
+        else if (!secure.IsEmpty)
+        {
+            // Reading the parameter masks its secure properties, which adds them.
+            Context.DeclaredSecrets?.Add(() =>
+            {
+                _ = Parameters[parameter.Name];
+                return null;
+            });
+        }
+    }
+
+    private Value ResolveParameter(ArmParameterDeclaration parameter, SecureParts secure)
     {
         var value = FindMember(_call.Inputs, parameter.Name) is { IsNull: false } input ? input : GetDefaultValue(parameter);
-        if (!parameter.IsSecure)
-        {
-            return value;
-        }
+        Func<Value, Value> mask = _call.Caller is null ? Context.Secrets.Mask : Context.Secrets.MaskModuleValue;
+        return secure.IsEmpty ? value : secure.Mask(Context.Budget.SpendOnTraversal(value), mask);
+    }
 
-        // Modules mark entire settings objects as secure, including the names and hosts that are needed to link resources.
-        return value.Text is not null || _call.Caller is null
-            ? Context.Secrets.Mask(value)
-            : Context.Secrets.RegisterSecretSettings(value);
+    private Value ResolveOutput(string name, ObjectPropertySyntax output)
+    {
+        var value = EvaluateProperty(output, _call.OuterScope);
+        return _call.Template.SecureOutputs.Contains(name) ? Context.Secrets.MaskModuleValue(value) : value;
     }
 
     private Value GetDefaultValue(ArmParameterDeclaration parameter)

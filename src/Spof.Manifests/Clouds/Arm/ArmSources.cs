@@ -25,10 +25,17 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     public static bool IsBicep(string path) =>
         path.EndsWith(".bicep", StringComparison.Ordinal) || path.EndsWith(".bicepparam", StringComparison.Ordinal);
 
+    /// <summary>Returns whether a path has an extension of ARM JSON, which may contain comments.</summary>
+    public static bool HasJsonExtension(string path) =>
+        ManifestFileExtensions.IsJson(path) || path.EndsWith(".jsonc", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Returns whether a file is an ARM JSON template or parameter file. The latter may omit <c>$schema</c>.</summary>
     public static bool IsArmJson(ManifestFile file) =>
         GetSchemaRegex().IsMatch(file.Text)
-        || (file.Name.Contains("param", StringComparison.OrdinalIgnoreCase) && GetSchemalessParametersRegex().IsMatch(file.Text));
+        || (
+            file.Name.Contains("param", StringComparison.OrdinalIgnoreCase)
+            && GetSchemalessParametersRegex().IsMatch(Proxies.Yarp.JsonComments.ReplaceWithSpaces(file.Text))
+        );
 
     /// <summary>Returns the parsed template at a path, or null if the file is not in the scanned tree.</summary>
     public ArmTemplate? OpenTemplate(string? path, EvaluationContext evaluation) =>
@@ -216,7 +223,7 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
     private void EvaluateDeployment(CloudDeployment deployment)
     {
         var assigned = Value.CreateMap(deployment.Inputs.Assignments.Select(a => (a.Name, DecodeOrKeepText(a.Text))));
-        var inputs = ValueOperations.MergeObjects([
+        var inputs = deployment.MergeInputs([
             .. deployment.Parameters.Paths.Select(path => ReadParameterValues(path, deployment)),
             assigned,
         ]);
@@ -251,8 +258,8 @@ internal sealed partial class ArmSources(IReadOnlyList<ManifestFile> files, Mani
                     deployment
                 )
                 : Value.Null;
-            var call = new ArmModuleCall(file, Inputs: Value.Null, ResourceGroupName: Value.Null);
+            var call = new ArmModuleCall(file, Inputs: Value.Null, ResourceGroupName: Value.Null) { Base = inherited };
             var declared = new Value(new ArmModuleEvaluator(deployment, this, call).Parameters);
-            return ValueOperations.MergeObjects([inherited, declared]).Copy(deployment.Inputs.ReplaceTokens);
+            return deployment.MergeInputs([inherited, declared]).Copy(deployment.Inputs.ReplaceTokens);
         });
 }

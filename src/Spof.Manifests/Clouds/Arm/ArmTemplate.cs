@@ -28,10 +28,30 @@ internal sealed record ArmTemplate(string? Path)
 
     public Dictionary<string, ObjectPropertySyntax> Outputs { get; } = [];
 
+    /// <summary>Gets the names of the outputs that are marked as secure.</summary>
+    public HashSet<string> SecureOutputs { get; } = [];
+
+    /// <summary>Gets the parts of the user-defined types, and of the types of the parameters.</summary>
+    public List<ArmTypePart> TypeParts { get; } = [];
+
     public List<EvaluationException> Errors { get; init; } = [];
 }
 
-internal sealed record ArmParameterDeclaration(string Name, Expression? Default, bool IsSecure, SourcePosition? At);
+internal sealed record ArmParameterDeclaration(string Name, Expression? Default, SourcePosition? At)
+{
+    /// <summary>Gets the <see cref="ArmTypePart.Owner"/> of its type, which no user-defined type can have.</summary>
+    public string TypeName => "param " + Name;
+}
+
+/// <summary>Represents the use of one type in another.</summary>
+/// <param name="Owner">The name of the type that is defined.</param>
+/// <param name="Property">The name of a property at any depth; empty for the value itself or its items.</param>
+/// <param name="TypeName">The name of the type that is used, or <see cref="Secure"/>.</param>
+internal sealed record ArmTypePart(string Owner, string Property, string TypeName)
+{
+    /// <summary>The type name of a part that is marked as secure.</summary>
+    public const string Secure = "@secure";
+}
 
 /// <summary>Represents the declaration of a resource or module.</summary>
 /// <param name="symbol">The symbolic name. For a nested resource, it is prefixed with the parent's name and <c>::</c>.</param>

@@ -1,11 +1,12 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Spof.Manifests.Expressions;
 using Spof.Manifests.Values;
 
 namespace Spof.Manifests.Clouds.Arm;
 
-/// <summary>Parses Bicep 0.49 templates and parameter files. Types are skipped, except for their nullability.</summary>
-internal sealed class BicepParser(string text, SourcePosition? start) : ExpressionParser(text, start)
+/// <summary>Parses Bicep 0.49 templates and parameter files. Types are skipped, except for their nullability and secure parts.</summary>
+internal sealed partial class BicepParser(string text, SourcePosition? start) : ExpressionParser(text, start)
 {
     private readonly ArmTemplate _template = new(start?.Path);
 
@@ -135,15 +136,19 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         switch (keyword)
         {
             case "param":
-                var name = ReadIdentifier();
-                var isNullable = SkipType();
+                var parameter = new ArmParameterDeclaration(ReadIdentifier(), Default: null, at);
+                var isNullable = ReadType(parameter.TypeName, isSecure);
                 var implicitDefault = isNullable ? new LiteralExpression(Value.Null) : null;
-                _template.Parameters.Add(new(name, TryConsume("=") ? ReadExpression() : implicitDefault, isSecure, at));
+                _template.Parameters.Add(parameter with { Default = TryConsume("=") ? ReadExpression() : implicitDefault });
+                break;
+            case "type":
+                ReadType(ExpectAfter(ReadIdentifier(), "="), isSecure);
                 break;
             case "var" or "output":
                 var declarations = keyword == "var" ? _template.Variables : _template.Outputs;
                 var declaredName = ExpectAfter(ReadTypedName(), "=");
                 declarations[declaredName] = new(null, ReadExpression(), at);
+                _template.SecureOutputs.UnionWith(isSecure ? [declaredName] : []);
                 break;
             case "func":
                 var function = ExpectAfter(ReadIdentifier(), "(");
@@ -158,6 +163,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 var names = ExpectAfter(TryConsume("{") ? ReadItems("}", ReadImport) : [ReadImport()], "from");
                 var file = ReadIdentifierOrString();
                 _template.Imports.AddRange(names.Select(n => (n.Alias, n.Name, file)));
+                _template.TypeParts.AddRange(names.Select(n => new ArmTypePart(n.Alias, "", n.Name ?? "")));
                 break;
             case "using":
                 _template.Using = (ReadIdentifierOrString(), at);
@@ -167,15 +173,7 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
                 _template.Extends = (ReadIdentifierOrString(), at);
                 SkipType();
                 break;
-            case "type"
-            or "metadata"
-            or "targetScope"
-            or "extension"
-            or "extensionConfig"
-            or "provider"
-            or "import"
-            or "assert"
-            or "test":
+            case "metadata" or "targetScope" or "extension" or "extensionConfig" or "provider" or "import" or "assert" or "test":
                 do
                 {
                     SkipType();
@@ -215,6 +213,33 @@ internal sealed class BicepParser(string text, SourcePosition? start) : Expressi
         SkipType();
         return name;
     }
+
+    /// <summary>Adds a type expression to <see cref="ArmTemplate.TypeParts"/>, and returns whether the type is nullable.</summary>
+    private bool ReadType(string owner, bool isSecure)
+    {
+        var start = Index;
+        var isNullable = SkipType();
+        var type = Text[start..Index];
+        var names = isSecure ? [ArmTypePart.Secure] : GetWordRegex().Matches(type.Split('{')[0]).Select(word => word.Value);
+        _template.TypeParts.AddRange(names.Select(name => new ArmTypePart(owner, "", name)));
+        foreach (Match property in GetTypePropertyRegex().Matches(type))
+        {
+            var typeName = property.Groups["secure"].Success ? ArmTypePart.Secure : property.Groups["type"].Value;
+            _template.TypeParts.Add(new(owner, property.Groups["name"].Value, typeName));
+        }
+
+        return isNullable;
+    }
+
+    /// <summary>Matches a property of an object type, with <c>@secure()</c> and the decorators and comments after that.</summary>
+    [GeneratedRegex(
+        """(?<secure>@(?:sys\.)?secure\(\)(?:\s|//.*\n|@[\w.]+\((?:[^()']|'[^']*')*\))*)?'?(?<name>[\w*-]+)'?[ \t]*:[ \t]*(?:\w+\.)?(?<type>\w*)""",
+        RegexOptions.NonBacktracking
+    )]
+    private static partial Regex GetTypePropertyRegex();
+
+    [GeneratedRegex(@"\w+")]
+    private static partial Regex GetWordRegex();
 
     /// <summary>Skips a type expression and returns whether the type is nullable.</summary>
     private bool SkipType()

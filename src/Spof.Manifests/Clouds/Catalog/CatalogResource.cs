@@ -183,6 +183,7 @@ internal sealed class CatalogResource(CloudResource resource, CloudResourceIndex
             "inputs" => Inputs.FindAll(args[0].AsString),
             "variables" => Inputs.FindVariables(args[0].AsString),
             "provider_region" => resource.GetRegion(),
+            "provider_at_least" => resource.GetMinProviderVersion() >= Version.Parse(args[0].AsString),
             "is_for_operators" => OperationsNames.IsAccessPoint($"{resource.Id} {DisplayName}"),
             "has_zones" => Context.ApplyFunction(call.Name, [this["region"]], region => ResourceCatalog.HasZones(region[0])),
             "zone_count" => Zones.IsList ? InvokeListFunction("count", Zones)! : Zones.DefaultIfNull(1),

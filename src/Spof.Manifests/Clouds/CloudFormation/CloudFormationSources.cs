@@ -206,7 +206,7 @@ internal sealed partial class CloudFormationSources(IReadOnlyList<ManifestFile> 
 
     private void EvaluateDeployment(CloudDeployment deployment)
     {
-        var inputs = ValueOperations.MergeObjects([
+        var inputs = deployment.MergeInputs([
             .. deployment.Parameters.Paths.Select(path =>
                 ReadParameterValues(CloudDeployment.ParseDocument(deployment.OpenParameterFile(path)))
                     .Copy(deployment.Inputs.ReplaceTokens)

@@ -48,7 +48,7 @@ internal sealed partial class CloudFormationStack
         _outputs = new(_evaluation);
         _nestedStacks = new(_evaluation);
         _evaluation.Budget.Spend(BudgetStepsPerStack);
-        ReadSection("Parameters").ForEach(p => _parameters.DeclareMember(p.Key, p.At, () => ResolveParameter(p, inputs[p.Key])));
+        ReadSection("Parameters").ForEach(p => DeclareParameter(p, inputs[p.Key]));
         ReadSection("Conditions").ForEach(c => _conditions.DeclareMember(c.Key, c.At, () => Evaluate(c.Node, c.Scope)));
         ReadSection("Outputs").ForEach(o => _outputs.DeclareMember(o.Key, o.At, () => Evaluate(o.Node["Value"], o.Scope)));
         ReadSection("Resources").ForEach(r => _resources[r.Key] = r);
@@ -192,6 +192,18 @@ internal sealed partial class CloudFormationStack
         }
     }
 
+    private static bool IsSecret(TemplateEntry parameter) =>
+        parameter.Node["NoEcho"]?.Text?.ToLowerInvariant() is "true" or "yes" or "on";
+
+    private void DeclareParameter(TemplateEntry parameter, Value input)
+    {
+        _parameters.DeclareMember(parameter.Key, parameter.At, () => ResolveParameter(parameter, input));
+        if (IsSecret(parameter))
+        {
+            _evaluation.DeclaredSecrets?.AddInput(parameter.Key, () => Evaluate(parameter.Node["Default"], null), () => input);
+        }
+    }
+
     /// <summary>
     /// Returns the value of a parameter. A Systems Manager parameter is unknown, because its default is only a lookup key.
     /// </summary>
@@ -218,7 +230,7 @@ internal sealed partial class CloudFormationStack
             value = Split(",", value);
         }
 
-        return parameter.Node["NoEcho"]?.Text is "true" or "True" ? _evaluation.Secrets.Mask(value) : value;
+        return IsSecret(parameter) ? _evaluation.Secrets.Mask(value) : value;
     }
 
     /// <summary>

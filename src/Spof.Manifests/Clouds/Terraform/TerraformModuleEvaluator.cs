@@ -147,6 +147,9 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
                 or { Type: "data", Labels: ["terraform_remote_state", _] }
         || (block is { Type: "data", Labels: [var type, _] } && Catalog.ResourceCatalog.EntriesByType.ContainsKey(type));
 
+    private static bool IsSecret(HclBlock variableOrOutput) =>
+        variableOrOutput.GetConstantText("sensitive") == "true" || variableOrOutput.GetConstantText("ephemeral") == "true";
+
     /// <summary>Returns the part of a block's address before its name, such as <c>module</c> or <c>data.aws_region</c>.</summary>
     private static string GetNamespaceName(HclBlock block) =>
         block.Type switch
@@ -216,6 +219,15 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
         {
             case { Type: "variable" }:
                 GetNamespace("var").DeclareMember(block.Name, block.At, () => ResolveVariable(block));
+                if (IsSecret(block))
+                {
+                    Context.DeclaredSecrets?.AddInput(
+                        block.Name,
+                        () => EvaluateAttribute(block, "default"),
+                        () => _call.Inputs[block.Name]
+                    );
+                }
+
                 break;
             case { Type: "locals" }:
                 foreach (var (localName, attribute) in block.Attributes)
@@ -225,9 +237,12 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
 
                 break;
             case { Type: "output" }:
-                Outputs.DeclareMember(block.Name, block.At ?? _call.CallBlock?.At, () =>
-                    EvaluateAttribute(block, "value") ?? Value.Null
-                );
+                Outputs.DeclareMember(block.Name, block.At ?? _call.CallBlock?.At, () => ResolveOutput(block));
+                if (IsSecret(block))
+                {
+                    Context.DeclaredSecrets?.Add(() => Outputs[block.Name]);
+                }
+
                 break;
             case { Type: "provider" }:
                 var providerKey = $"{block.Name}.{block.GetConstantText("alias")}";
@@ -245,6 +260,12 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
         }
     }
 
+    private Value ResolveOutput(HclBlock output)
+    {
+        var value = EvaluateAttribute(output, "value") ?? Value.Null;
+        return IsSecret(output) ? Context.Secrets.MaskModuleValue(value) : value;
+    }
+
     /// <summary>Returns the value of an input variable, converted to its declared type.</summary>
     private Value ResolveVariable(HclBlock variable)
     {
@@ -255,7 +276,7 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
                 : Context.CreateMissingInput("the variable", variable.Name, variable.At);
         }
 
-        if (variable.GetConstantText("sensitive") == "true")
+        if (IsSecret(variable))
         {
             value = Context.Secrets.Mask(value);
         }
@@ -429,6 +450,7 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
             {
                 ExistenceUncertainty = existenceUncertainty ?? _call.ExistenceUncertainty,
                 GetRegion = () => GetProviderRegion(provider),
+                GetMinProviderVersion = () => FindMinProviderVersion(type.Split('_')[0]),
                 GetModuleCalls = GetModuleCalls,
                 MustMatchPlan = _call.Folder is not null && !ignoresChanges,
             }
@@ -636,6 +658,15 @@ internal class TerraformModuleEvaluator : ExpressionEvaluator
         }
 
         return _sources.OpenModule(folder, Context);
+    }
+
+    /// <summary>Returns the oldest version of a provider that this module, its callers and the lock file all allow.</summary>
+    private Version? FindMinProviderVersion(string provider)
+    {
+        var outer = _call.Caller is { } caller
+            ? caller.FindMinProviderVersion(provider)
+            : ProviderVersions.FindLocked(Context.Files, _deployment.Root.Name, provider);
+        return ProviderVersions.FindLowerBounds(_call.ModuleBody, provider).Append(outer).Max();
     }
 
     /// <summary>Returns the region of a provider that this module configures or that its callers pass to it.</summary>

@@ -463,6 +463,7 @@ internal sealed class TerraformSources
         var module = new TerraformModuleEvaluator(deployment, this, new(source, deployment.Root.Name, inputs));
         foreach (var (name, property) in variables)
         {
+            deployment.Evaluation.DeclaredSecrets?.AddAssignment(name, () => module.Evaluate(property.Value, null));
             inputs.DeclareMember(name, property.At, () =>
                 deployment
                     .Evaluation.Budget.SpendOnTraversal(module.Evaluate(property.Value, null))

@@ -48,6 +48,8 @@ public sealed class DerivedSecretTests
     [InlineData("\"orders-${join(\"\", [for c in split(\"\", var.token) : lower(c)])}\"", "quince")]
     [InlineData("\"orders-${jsondecode(sensitive(\"{\\\"a\\\": \\\"Damson\\\"}\")).a}\"", "damson")]
     [InlineData("\"orders-${sensitive(90817263)}\"", "90817263")]
+    [InlineData("\"orders-${sensitive(\"qzx\")}\"", "qzx")]
+    [InlineData("\"orders-${sensitive(4711)}\"", "orders-4711")]
     [InlineData("lower(\"ORDERS-${var.token}\")", "quince")]
     [InlineData("replace(\"orders-${var.token}\", \",\", \"\")", "jelly")]
     [InlineData("format(\"%s-%.6s\", \"orders\", var.token)", "quince")]
@@ -135,6 +137,32 @@ public sealed class DerivedSecretTests
 
         Assert.Matches("web .*requires orders", text);
         Assert.DoesNotContain("quince", text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Theory]
+    [InlineData("postgres://app:quince jelly@db.acme.io/x")]
+    [InlineData("postgres://app:1234 quince@db.acme.io/x")]
+    [InlineData("postgres://app:a@b (quince)'s@db.acme.io/x")]
+    [InlineData("Host=db.acme.io;Database=x Password=quince")]
+    [InlineData("Host=db.acme.io;Database=x,Pwd = jelly quince;Port=5432")]
+    [InlineData("Host=db.acme.io;Database=x User ID=app Password=quince")]
+    public async Task A_password_in_a_malformed_address_is_neither_shown_nor_stored(string address)
+    {
+        using var folder = new TemporaryFolder();
+        new Joins.SmallSystem()
+            .AddProgram(
+                "desk",
+                "",
+                $$"""app.MapGet("/", () => new Npgsql.NpgsqlConnection("{{address}}").OpenAsync());""",
+                "",
+                "Npgsql"
+            )
+            .WriteTo(folder, "repo");
+
+        var (_, json, detailed) = await ShopFixture.RunAsync("scan", folder["repo"], "-o", "json=-", "-v", "detailed");
+
+        Assert.Contains("db.acme.io", json, StringComparison.Ordinal);
+        Assert.DoesNotContain("quince", json + detailed, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -16,6 +16,13 @@ public sealed class CloudFixTests
 
         """;
 
+    private const string FlexibleServer = """
+        resource "azurerm_postgresql_flexible_server" "ledger" {
+          location = "westeurope"
+          sku_name = "GP_Standard_D2s_v3"
+
+        """;
+
     private const string BicepPlan = """
         param count int = 1
 
@@ -207,6 +214,70 @@ public sealed class CloudFixTests
         await folder.WriteAsync("SPOF6002");
 
         Assert.Equal(main.Replace("false : false", "false : true"), folder.Read("main.tf"));
+    }
+
+    [Theory]
+    [InlineData("", "[zone, high_availability[0].standby_availability_zone]")]
+    [InlineData("prevent_destroy = true", "[zone, high_availability[0].standby_availability_zone]")]
+    [InlineData("ignore_changes = [zone]", "[high_availability[0].standby_availability_zone, zone]")]
+    [InlineData(
+        "ignore_changes = [\n      tags,\n    ]",
+        "[\n      zone,\n      high_availability[0].standby_availability_zone,\n      tags,"
+    )]
+    public async Task Terraform_ignores_the_zones_that_Azure_chooses_for_a_standby(string lifecycle, string expected)
+    {
+        var block = lifecycle == "" ? "" : $"  lifecycle {{\n    {lifecycle}\n  }}\n";
+        using var folder = new FixFolder(("main.tf", $"{FlexibleServer}{block}}}\n"));
+
+        await folder.WriteAsync();
+
+        Assert.Contains("mode = \"ZoneRedundant\"", folder.Read("main.tf"), StringComparison.Ordinal);
+        Assert.Contains("    ignore_changes = " + expected, folder.Read("main.tf"), StringComparison.Ordinal);
+        Assert.Equal(2, folder.Read("main.tf").Split("lifecycle").Length);
+    }
+
+    [Fact]
+    public async Task A_standby_is_unsafe_if_the_zones_cannot_be_ignored()
+    {
+        using var folder = new FixFolder(("main.tf", FlexibleServer + "  lifecycle { prevent_destroy = true }\n}\n"));
+
+        await folder.AssertBlockedAsync("ignores changes of zone");
+    }
+
+    [Theory]
+    [InlineData("main.tf", "sku_name = \"GP_DC_2\"", false)]
+    [InlineData("main.tf", "sku_name = \"GP_S_Gen5_2\"", true)]
+    [InlineData("main.tf", "sku_name = \"BC_Gen5_2\"", true)]
+    [InlineData("main.bicep", "sku: { name: 'GP_Fsv2', family: 'Fsv2' }", false)]
+    [InlineData("main.bicep", "sku: { name: 'GP_Gen5' }", true)]
+    public async Task A_General_Purpose_database_needs_Gen5_for_zones(string file, string sku, bool isEdited)
+    {
+        var header =
+            file == "main.tf"
+                ? "resource \"azurerm_mssql_database\" \"ledger\" {"
+                : "resource ledger 'Microsoft.Sql/servers/databases@2023-08-01' = {\n  name: 'sql/ledger'\n  location: 'westeurope'";
+        using var folder = new FixFolder((file, $"{header}\n  {sku}\n}}\n"));
+
+        var fixes = await folder.WriteAsync("--notes", "--unsafe");
+
+        Assert.Equal(isEdited, folder.ChangedPaths.Length > 0);
+        Assert.Equal(isEdited, !fixes.ToJsonString().Contains("only Gen5", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("~> 5.16", "", "starts a migration")]
+    [InlineData(">= 4.0, < 6.0", "5.4.0", "starts a migration")]
+    [InlineData(">= 4.0, < 6.0", "5.3.0", "replaces the account")]
+    [InlineData(">= 4.0, < 6.0", "", "replaces the account")]
+    public async Task The_provider_version_decides_whether_an_account_is_replaced(string constraint, string locked, string reason)
+    {
+        using var folder = new FixFolder(
+            ("main.tf", "resource \"azurerm_storage_account\" \"files\" {\n  account_replication_type = \"LRS\"\n}\n"),
+            ("versions.tf", $$"""terraform { required_providers { azurerm = { version = "{{constraint}}" } } }"""),
+            (".terraform.lock.hcl", $$"""provider "registry.terraform.io/hashicorp/azurerm" { version = "{{locked}}" }""")
+        );
+
+        await folder.AssertBlockedAsync(reason, "--notes");
     }
 
     [Fact]

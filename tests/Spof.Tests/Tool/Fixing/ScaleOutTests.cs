@@ -460,6 +460,30 @@ public sealed class ScaleOutTests
     }
 
     [Fact]
+    public async Task A_container_app_in_Terraform_gets_affinity()
+    {
+        const string App = """
+            resource "azurerm_container_app" "web" {
+              template {
+                min_replicas = 1
+                container { image = "acme/web:1" }
+              }
+              ingress {
+                external_enabled = true
+              }
+            }
+            """;
+        using var folder = CreateHub().Add("web.yaml", "").Add("service.yaml", "").Add("main.tf", App);
+
+        await folder.PrepareAsync();
+        var fix = await WriteAsync(folder, "--unsafe");
+
+        Assert.Contains("    session_affinity_enabled = true", folder.Read("main.tf"), StringComparison.Ordinal);
+        Assert.Contains("requires azurerm 5.13.0", $"{fix["cautions"]}", StringComparison.Ordinal);
+        Assert.DoesNotContain("SPOF7018", await folder.RunAsync("scan", "-v", "detailed"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_App_Service_app_gets_affinity()
     {
         const string App = """

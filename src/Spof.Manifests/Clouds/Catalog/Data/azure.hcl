@@ -123,6 +123,7 @@ service "Container Apps" {
   environment     = first(find(container_app_environment_id ?? managed_environment_id ?? environment_id))
   ingress         = ingress ?? configuration.ingress
   secrets         = secret ?? configuration.secrets
+  secret_values   = this.secrets.value
   dapr_app        = given(dapr) || configuration.dapr.enabled == true ? (dapr ?? configuration.dapr).app_id ?? this.name : null
   dapr_components = this.environment.components
   parts           = template.container ?? template.containers
@@ -147,12 +148,13 @@ service "Container Apps" {
   hosts       = [this.name, "${this.name}.?", "${this.name}.internal.?", "${this.name}.*.azurecontainerapps.io"]
   public      = (this.ingress.external_enabled ?? this.ingress.external) == true
   worker      = !given(this.ingress)
-  affinity    = this.public ? this.ingress.sticky_sessions.affinity == "sticky" : null
+  sticky      = this.ingress.session_affinity_enabled == true || this.ingress.sticky_sessions.affinity == "sticky" # azurerm 5.13.0 added the first.
+  affinity    = this.public ? this.sticky : null
   checks = {
     "paas.instance-count"  = this.redundant
     "paas.zone-redundancy" = this.redundant && !this.managed ? this.spread : null
     "paas.health-check"    = this.worker || this.add_on != null ? null : given(all(this.parts.probes, this.parts.liveness_probe, this.parts.readiness_probe))
-    "wl.session-affinity"  = this.ingress.sticky_sessions.affinity != "sticky"
+    "wl.session-affinity"  = !this.sticky
   }
   fix_instances = this.add_on != null ? "Replace it with a managed service that has a standby. An add-on is meant for development." : "Keep at least two replicas: set 'minReplicas' (in Terraform 'min_replicas'), and raise a lower maximum. Idle replicas are billed."
   fix_zones     = "Make its environment zone redundant. This requires a virtual network and a new environment."
@@ -320,7 +322,7 @@ service "SQL Database" {
   managed    = true
   zones      = (first(find(elastic_pool_id)).zonal ?? zone_redundant) ? 3 : 1
   checks     = { "db.multi-az" = this.spread, "db.auto-failover" = given(known(this.server).groups) ? any(this.server.groups.automatic) : null }
-  fix_zones  = "Make the database or its pool zone redundant: set 'zoneRedundant' (in Terraform 'zone_redundant'). The Basic and Standard tiers do not support it."
+  fix_zones  = "Make the database or its pool zone redundant: set 'zoneRedundant' (in Terraform 'zone_redundant'). The Basic and Standard tiers do not support it, and General Purpose requires Gen5 hardware."
 }
 
 service "elastic pool" {
@@ -548,19 +550,20 @@ service "AI services" {
 # ---- Ingress and egress
 
 service "API Management" {
-  source = "Guide (2026-01-09): a unit is two machines; only Premium spreads them over zones. The Developer tier has no redundancy to rely on."
+  source = "Guide (2026-09-09): a unit is two machines. Premium spreads them over zones, and Standard v2 and Premium v2 do on request. The Developer tier has no redundancy to rely on."
   type "azurerm_api_management" {}
   type "Microsoft.ApiManagement/service" { checks = { "api.cache" = any(users("API policy", "gateway").caches) } }
   kind          = "Gateway"
   sku           = sku_name ?? sku.name
   managed       = !has(this.sku, "Developer")
-  zones         = zones_of(zones) ?? (has(this.sku, "Premium") && !has(this.sku, "V2") ? 2 : null)
+  optional_zones = has(this.sku, "StandardV2", "PremiumV2")
+  zones         = zones_of(zones) ?? ((this.optional_zones ? zone_redundant == true : has(this.sku, "Premium")) ? 2 : null)
   hosts         = "${this.name}.azure-api.net"
   routes        = users("managed API", "gateway")
   public        = virtual_network_type != "Internal"
   checks        = { "paas.sku-sla" = this.managed, "paas.zone-redundancy" = this.managed ? this.spread : null, "api.multi-region" = given(additional_location ?? additional_locations) }
   fix_instances = "Choose a tier other than Developer."
-  fix_zones     = "Choose the Premium tier, with automatic or at least two zones."
+  fix_zones     = this.optional_zones ? "Set 'zoneRedundant'. This may require a new instance." : "Choose Standard v2 or Premium v2 with 'zoneRedundant', or Premium with automatic or at least two zones."
 }
 
 service "API policy" {

@@ -36,6 +36,7 @@ defaults {
   # Whether the address points to one instance of the 'stands_for' resource and does not follow a failover.
   is_member  = false
   value      = null                                 # For a secret: its value.
+  secret_values = null # The values that the resource stores as secrets. An edit does not show their lines.
   settings   = null                                 # The configuration that programs read from the resource: name, value.
   needs      = null                                 # Dependencies, of which at least one must be up.
   egress     = find(this.subnets, "subnet").gateway # Gateways, of which at least one must be up to call third parties.
@@ -104,6 +105,7 @@ service "node pool" {
 }
 
 service "secret" {
+  secret_values = this.value
   type "aws_secretsmanager_secret" "google_secret_manager_secret" {
     name  = secret_id ?? name
     value = first(users("secret", "version_of")).value

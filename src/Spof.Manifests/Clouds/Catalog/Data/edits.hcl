@@ -4,6 +4,7 @@
 #   kinds    The EditKind values that the block implements.
 #   via      The resource to edit instead, if it exists.
 #   set      The properties, spelled as in the format of the type. A null value is skipped, and a higher count is kept.
+#   ignore   In Terraform, the attributes that the cloud then chooses. The edit adds them to 'ignore_changes'.
 #   count    Instead of 'set': the value to raise from 1 to 2, for a module whose property names are not known.
 #   summary  What the edit does.
 #   blocked  The reason why the resource does not support the edit, or null.
@@ -11,6 +12,8 @@
 #   shared   True if the edit is free and right for every environment.
 #   unsafe   The reason why the edit needs --unsafe: it replaces or migrates the resource, or changes its tier.
 #   caution  The cost or risk.
+#
+# provider_at_least(version) is true if the lock file or a version constraint rules out an older Terraform provider.
 #
 # The preconditions are those in the sources of the services' catalog entries.
 
@@ -99,6 +102,15 @@ edit "Microsoft.App/containerApps" {
   caution = "Idle replicas are billed."
 }
 
+edit "azurerm_container_app" {
+  kinds   = ["EnableAffinity"]
+  summary = "enable session affinity"
+  set     = { "ingress.session_affinity_enabled" = this.affinity == false ? true : null }
+  blocked = is(revision_mode, "Multiple") ? "Session affinity requires the single revision mode." : null
+  unsafe  = provider_at_least("5.13.0") ? null : "This requires azurerm 5.13.0 or later."
+  shared  = true
+}
+
 edit "Microsoft.App/containerApps" {
   kinds   = ["EnableAffinity"]
   summary = "enable session affinity"
@@ -125,7 +137,7 @@ edit "azurerm_mssql_database" {
   kinds   = ["SpreadOverZones"]
   summary = "make the database zone redundant"
   set     = { zone_redundant = true }
-  blocked = given(elastic_pool_id) ? "Its elastic pool decides the zone redundancy." : !has(sku_name ?? "GP_", "GP_", "BC_") && !is(sku_name, "P1", "P2", "P4", "P6", "P11", "P15") ? "Its tier cannot be made zone redundant in place." : null
+  blocked = given(elastic_pool_id) ? "Its elastic pool decides the zone redundancy." : !has(sku_name ?? "GP_", "GP_", "BC_") && !is(sku_name, "P1", "P2", "P4", "P6", "P11", "P15") ? "Its tier cannot be made zone redundant in place." : has(sku_name ?? "", "GP_") && !has(sku_name, "Gen5") ? "In the General Purpose tier, only Gen5 hardware supports zone redundancy." : !has_zones() ? "Its region has no availability zones." : null
   caution = "In the General Purpose tier, zone redundancy is billed."
 }
 
@@ -133,7 +145,7 @@ edit "Microsoft.Sql/servers/databases" {
   kinds   = ["SpreadOverZones"]
   summary = "make the database zone redundant"
   set     = { "properties.zoneRedundant" = true }
-  blocked = given(elastic_pool_id) ? "Its elastic pool decides the zone redundancy." : !has(sku.name ?? "GP_", "GP_", "BC_") && !is(sku.name, "Premium", "P1", "P2", "P4", "P6", "P11", "P15") ? "Its tier cannot be made zone redundant in place." : null
+  blocked = given(elastic_pool_id) ? "Its elastic pool decides the zone redundancy." : !has(sku.name ?? "GP_", "GP_", "BC_") && !is(sku.name, "Premium", "P1", "P2", "P4", "P6", "P11", "P15") ? "Its tier cannot be made zone redundant in place." : has(sku.name ?? "", "GP_") && !has(sku.name, "Gen5") && !is(sku.family, "Gen5") ? "In the General Purpose tier, only Gen5 hardware supports zone redundancy." : !has_zones() ? "Its region has no availability zones." : null
   caution = "In the General Purpose tier, zone redundancy is billed."
 }
 
@@ -141,6 +153,7 @@ edit "azurerm_postgresql_flexible_server" "azurerm_mysql_flexible_server" {
   kinds   = ["AddInstance", "SpreadOverZones"]
   summary = "add a standby in another zone"
   set     = { "high_availability.mode" = "ZoneRedundant" }
+  ignore  = ["zone", "high_availability[0].standby_availability_zone"] # A failover swaps them.
   blocked = this.read_replica ? "A read replica cannot have a standby." : this.burstable ? "The Burstable tier does not support high availability." : !has_zones() ? "Its region has no availability zones." : null
   unsafe  = this.technology == "MySQL" || this.instances > 1 ? "Changing the mode of this server may require a new server, or disabling high availability first." : null
   caution = "The standby is billed like the primary."
@@ -174,7 +187,7 @@ edit "azurerm_storage_account" {
   summary = "replicate the account over zones"
   set     = { account_replication_type = is(account_replication_type, "GRS") ? "GZRS" : is(account_replication_type, "RAGRS") ? "RAGZRS" : "ZRS" }
   blocked = is(account_kind, "Storage", "BlobStorage") ? "This kind of account does not support ZRS." : !has_zones() ? "Its region has no availability zones." : null
-  unsafe  = "Terraform replaces the account and deletes its data, unless you convert the account in Azure first."
+  unsafe  = provider_at_least("5.4.0") ? "Terraform starts a migration of the account in Azure, which can take days." : "Before azurerm 5.4.0, Terraform replaces the account and deletes its data, unless you convert the account in Azure first."
 }
 
 edit "Microsoft.Storage/storageAccounts" {
