@@ -80,6 +80,7 @@ internal static class KnownHosts
         postgres.database.azure.com mysql.database.azure.com mariadb.database.azure.com
         redis.cache.windows.net redis.cache.chinacloudapi.cn redis.cache.usgovcloudapi.net redis.cache.sovcloud-api.de
         redis.azure.net redis.chinacloudapi.cn redis.usgovcloudapi.net redisenterprise.cache.azure.net
+        redislabs.com cloud.redis.io
         documents.azure.com cosmos.azure.com mongodb.net docdb.amazonaws.com docdb-elastic.amazonaws.com
         servicebus.windows.net servicebus.chinacloudapi.cn servicebus.usgovcloudapi.net
         blob.core.windows.net queue.core.windows.net table.core.windows.net file.core.windows.net vault.azure.net

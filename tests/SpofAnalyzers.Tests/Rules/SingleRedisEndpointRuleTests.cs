@@ -59,6 +59,8 @@ public sealed class SingleRedisEndpointRuleTests
         "ConnectionMultiplexer.Connect(new ConfigurationOptions { EndPoints = { \"a.contoso.com\", \"b.contoso.com\" } });"
     )]
     [InlineData("ConnectionMultiplexer.Connect(\"shop.redis.cache.windows.net:6380\");")]
+    [InlineData("ConnectionMultiplexer.Connect(\"redis-14200.c3.eu-west-1-2.ec2.cloud.redislabs.com:14200\");")]
+    [InlineData("ConnectionMultiplexer.Connect(\"shop-7.cloud.redis.io:14200\");")]
     [InlineData("ConnectionMultiplexer.Connect(\"clustercfg.shop.abc123.euw1.cache.amazonaws.com:6379\");")]
     [InlineData("ConnectionMultiplexer.Connect(\"redis:6379\");")]
     [InlineData("ConnectionMultiplexer.Connect(\"redis.shop.svc.cluster.local:6379\");")]

@@ -65,6 +65,12 @@ internal sealed record ConnectionUse(
     /// </summary>
     public const string RoleInCodeOption = "roleInCode";
 
+    /// <summary>The option for SqlClient 8 and later, where <c>MultiSubnetFailover</c> is on unless the string turns it off.</summary>
+    public const string MultiSubnetByDefaultOption = "multiSubnetByDefault";
+
+    /// <summary>The option for StackExchange.Redis 3.3 and later, which has other defaults for the hosts of Redis Cloud.</summary>
+    public const string RedisCloudDefaultsOption = "redisCloudDefaults";
+
     /// <summary>The option that is set on every connection of a program that writes data.</summary>
     public const string WritesDataOption = "writes";
 

@@ -15,6 +15,7 @@ internal static class RedisConfigurationChecks
         ".sovcloud-api.de",
         ".sovcloud-api.fr",
     ];
+    private static readonly string[] RedisCloudDomainSuffixes = [".redislabs.com", ".cloud.redis.io"];
     private const string AddEndpointsAdvice =
         "Use Sentinel ('serviceName'), or list the members of a Redis Cluster. The additional servers must exist first.";
 
@@ -23,9 +24,9 @@ internal static class RedisConfigurationChecks
         + $"If Redis does not respond, startup still waits for 'connectTimeout' times 'connectRetry' ({Server.Redis.Driver!.ConnectTimeout!.Value.Seconds} s by default).";
 
     /// <summary>
-    /// Reports a configuration that throws if Redis is unavailable when connecting. Returns null for Azure, where the client
-    /// retries by default. A host such as localhost is reported only if it comes from a settings file, because a deployment then
-    /// replaces the host but usually keeps the options.
+    /// Reports a configuration that throws if Redis is unavailable when connecting. Returns null for Azure and Redis Cloud if the
+    /// client retries by default there. A host such as localhost is reported only if it comes from a settings file, because a
+    /// deployment then replaces the host but usually keeps the options.
     /// </summary>
     public static ConnectionStringIssue? AnalyzeAbortOnConnect(string configuration, ConnectionUse use)
     {
@@ -37,6 +38,7 @@ internal static class RedisConfigurationChecks
 
         var hasExemptHost = parsed.Endpoints.Any(e =>
             IsAzureRedisHost(e.Host)
+            || (use.Options.Contains(ConnectionUse.RedisCloudDefaultsOption) && IsRedisCloudHost(e.Host))
             || HostSuffixMatcher.MatchesAny(use.ExemptHosts, e.Host)
             || (use.Key is null && SingleHostChecks.IsLocalOrPlaceholder(e.Host))
         );
@@ -67,6 +69,9 @@ internal static class RedisConfigurationChecks
     }
 
     public static bool IsSentinelOption(string option) => option.StartsWith("serviceName", StringComparison.Ordinal);
+
+    private static bool IsRedisCloudHost(string host) =>
+        RedisCloudDomainSuffixes.Any(suffix => host.EndsWith(suffix, StringComparison.Ordinal));
 
     private static bool IsAzureRedisHost(string host) =>
         (host.IndexOf(".redis.", StringComparison.Ordinal) > 0 || host.IndexOf(".redisenterprise.", StringComparison.Ordinal) > 0)
