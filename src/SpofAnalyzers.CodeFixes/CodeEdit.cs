@@ -63,7 +63,7 @@ internal abstract record SourceChange
 
         foreach (var package in distinctChanges.OfType<NewPackage>())
         {
-            solution = new ProjectFiles(solution.GetProject(package.Project)!).Add(package.Id, package.Version);
+            solution = new ProjectFiles(solution.GetProject(package.Project)!).Add(package);
         }
 
         return solution;
@@ -92,4 +92,11 @@ internal sealed record Replacement(SyntaxTree Tree, TextChange Change) : SourceC
 internal sealed record NewFile(ProjectId Project, string Path, string Text) : SourceChange;
 
 /// <summary>Adds a package reference to a project.</summary>
-internal sealed record NewPackage(ProjectId Project, string Id, string Version) : SourceChange;
+internal sealed record NewPackage(ProjectId Project, string Id, string Version) : SourceChange
+{
+    /// <summary>True if central package management has the version already.</summary>
+    public bool HasCentralVersion { get; init; }
+
+    /// <summary>Why a restore may fail after the change, in sentences; null if it does not.</summary>
+    public string? UnsafeReason { get; init; }
+}

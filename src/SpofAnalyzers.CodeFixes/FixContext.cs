@@ -19,6 +19,9 @@ internal sealed record FixContext(
     /// <summary>The changes that Fix All has planned for other diagnostics.</summary>
     public IReadOnlyList<SourceChange> PlannedChanges { get; init; } = [];
 
+    /// <summary>The package graphs of the projects. By default, they are read from the last restore.</summary>
+    public IPackageGraphs Packages { get; init; } = new RestoredPackageGraphs(Document.Project.Solution);
+
     public Solution Solution => Document.Project.Solution;
 
     public SyntaxNode Root => Model.SyntaxTree.GetRoot(CancellationToken);

@@ -104,15 +104,15 @@ public abstract class SpofCodeFix(params string[] rules) : CodeFixProvider
             }
         }
 
-        var manual = edit
+        var doubt = edit
             .Changes.OfType<NewPackage>()
-            .FirstOrDefault(package => !new ProjectFiles(context.Solution.GetProject(package.Project)!).CanChange);
-        return manual is null
-            ? edit
-            : edit with
-            {
-                UnsafeReason = $"You must add the package {manual.Id} {manual.Version}. {edit.UnsafeReason}".TrimEnd(),
-            };
+            .Select(package =>
+                new ProjectFiles(context.Solution.GetProject(package.Project)!).CanChange
+                    ? package.UnsafeReason
+                    : $"You must add the package {package.Id} {package.Version}."
+            )
+            .FirstOrDefault(reason => reason is not null);
+        return doubt is null ? edit : edit with { UnsafeReason = $"{doubt} {edit.UnsafeReason}".TrimEnd() };
 
         static int Count(List<Diagnostic> errors, Diagnostic error) => errors.Count(other => other.Id == error.Id);
 

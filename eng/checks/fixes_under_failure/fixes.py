@@ -69,7 +69,7 @@ def replace_instance(run):
 
 
 @contextlib.contextmanager
-def serve_http(port, text=OK, status=200, delay=0, keep_alive=False):
+def serve_http(port, text=OK, status=200, delay=0, keep_alive=False, retry_after=None):
     """Yields the targets of the requests. With keep_alive, open connections are still served after the listener closes."""
     requests = []
 
@@ -83,6 +83,8 @@ def serve_http(port, text=OK, status=200, delay=0, keep_alive=False):
             with contextlib.suppress(ConnectionError):
                 self.send_response(status)
                 self.send_header("Content-Length", len(text))
+                if retry_after is not None:
+                    self.send_header("Retry-After", retry_after)
                 self.end_headers()
                 self.wfile.write(text.encode())
 

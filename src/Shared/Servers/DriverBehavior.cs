@@ -41,4 +41,10 @@ internal sealed record DriverBehavior(string MeasuredVersions)
     /// connections are retried.
     /// </summary>
     public int? UnretriedConnectionErrorNumber { get; init; }
+
+    /// <summary>
+    /// The error number of a refused connection with <c>MultiSubnetFailover</c>, if that strategy does not retry it either.
+    /// Null if there is no such number.
+    /// </summary>
+    public int? UnretriedRefusalErrorNumber { get; init; }
 }

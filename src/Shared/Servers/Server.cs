@@ -36,6 +36,7 @@ internal sealed record Server(
                 CommandTimeout = (30, "SqlCommand.CommandTimeout"),
                 ConnectTimeout = (15, "Connect Timeout"),
                 UnretriedConnectionErrorNumber = 0,
+                UnretriedRefusalErrorNumber = 10061,
             },
         }
     );

@@ -1,5 +1,3 @@
-using NuGet.Versioning;
-using Spof.Code.Projects;
 using SpofAnalyzers.CodeFixes;
 
 namespace Spof.Fixing.Code;
@@ -9,7 +7,7 @@ namespace Spof.Fixing.Code;
 internal sealed record CodeFixEntry(SpofCodeFix Provider)
 {
     /// <summary>The lowest package versions that work with the edit. A scan may bind to a newer one than the project uses.</summary>
-    public (string Id, NuGetVersion Version)[] MinVersions { get; init; } = [];
+    public (string Id, string Version)[] MinVersions { get; init; } = [];
 
     /// <summary>
     /// True if its edits change only one client, so that they can be made together with those for other clients. An edit that
@@ -17,15 +15,11 @@ internal sealed record CodeFixEntry(SpofCodeFix Provider)
     /// </summary>
     public bool IsBulk { get; init; }
 
-    /// <summary>Returns the advice to update a reference that is too old; null if there is none.</summary>
-    public string? FindRequiredUpdate(IEnumerable<PackageReference> packages) =>
+    /// <summary>Returns the advice to update a package that is too old, also an indirect one; null if there is none.</summary>
+    public string? FindRequiredUpdate(PackageGraph packages) =>
         (
             from minimum in MinVersions
-            from package in packages
-            where
-                package.Id.Equals(minimum.Id, StringComparison.OrdinalIgnoreCase)
-                && NuGetVersion.TryParse(package.Version, out var used)
-                && used < minimum.Version
+            where packages.Find(minimum.Id).Any(use => use.Range.IsBelow(minimum.Version))
             select $"Update {minimum.Id} to {minimum.Version} or later first."
         ).FirstOrDefault();
 }
@@ -38,14 +32,14 @@ internal static class CodeFixCatalog
         new(new HardCodedEndpointCodeFix()) { IsBulk = true },
         new(new DatabaseWithoutRetryCodeFix()) { IsBulk = true },
         new(new TransactionOutsideRetryCodeFix()) { IsBulk = true },
-        new(new RedisBlocksStartupCodeFix()) { IsBulk = true, MinVersions = [("StackExchange.Redis", new(2, 5, 61))] },
-        new(new UnprotectedClientCodeFix()) { IsBulk = true, MinVersions = [(Package.HttpResilience.Id, new(9, 2, 0))] },
+        new(new RedisBlocksStartupCodeFix()) { IsBulk = true, MinVersions = [("StackExchange.Redis", "2.5.61")] },
+        new(new UnprotectedClientCodeFix()) { IsBulk = true, MinVersions = [(Package.HttpResilience.Id, "9.2.0")] },
         new(new StaleDnsCodeFix()) { IsBulk = true },
         new(new CriticalStateCodeFix()),
         new(new InMemorySessionCodeFix()),
         new(new LocalDataProtectionKeysCodeFix()),
         new(new MissingBackplaneCodeFix()),
-        new(new UnlockedMigrationCodeFix()) { MinVersions = [("Npgsql.EntityFrameworkCore.PostgreSQL", new(8, 0, 0))] },
+        new(new UnlockedMigrationCodeFix()) { MinVersions = [("Npgsql.EntityFrameworkCore.PostgreSQL", "8.0.0")] },
         new(new RemoteLivenessCheckCodeFix()),
     ];
 

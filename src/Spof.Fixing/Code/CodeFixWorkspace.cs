@@ -1,8 +1,6 @@
-using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Spof.Code;
-using Spof.Code.Projects;
 using Spof.Files;
 using SpofAnalyzers.CodeFixes;
 using SpofAnalyzers.Rules;
@@ -10,20 +8,27 @@ using SpofAnalyzers.Rules;
 namespace Spof.Fixing.Code;
 
 /// <summary>Presents the scanned projects to a code fix, as an IDE would.</summary>
-internal sealed partial class CodeFixWorkspace
+internal sealed class CodeFixWorkspace
 {
     private readonly Solution _solution;
     private readonly Dictionary<Compilation, ProjectId> _projectIds;
     private readonly ScanRoot _root;
     private readonly Func<string, string?> _readText;
+    private readonly ScannedPackageGraphs _packages;
 
     /// <summary>Creates a workspace with the sources, settings files, project files and references of the compiled projects.</summary>
-    public CodeFixWorkspace(IEnumerable<ProjectAnalysisState> projects, ScanRoot root, Func<string, string?> readText)
+    public CodeFixWorkspace(
+        IEnumerable<ProjectAnalysisState> projects,
+        ScannedPackageGraphs packages,
+        ScanRoot root,
+        Func<string, string?> readText
+    )
     {
         var editable = projects
             .Where(project => project is { File.IsDecompiled: false, Compilation.SyntaxTrees.IsEmpty: false })
             .DistinctBy(project => project.Compilation)
             .ToList();
+        _packages = packages;
         _root = root;
         _readText = readText;
         _projectIds = editable.ToDictionary(Compilation (project) => project.Compilation!, _ => ProjectId.CreateNewId());
@@ -50,7 +55,11 @@ internal sealed partial class CodeFixWorkspace
         // The workspace parses the text again, so the location must move to its tree.
         var tree = await document.GetSyntaxTreeAsync(cancellationToken);
         var diagnostic = Diagnostic.Create(finding.Rule, tree!.GetLocation(finding.Location.SourceSpan), finding.Properties);
-        var context = await FixContext.CreateAsync(document, diagnostic, cancellationToken) with { PlannedChanges = planned };
+        var context = await FixContext.CreateAsync(document, diagnostic, cancellationToken) with
+        {
+            PlannedChanges = planned,
+            Packages = _packages,
+        };
         return await provider.FindEditAsync(context) is { } edit && await FitsPlannedChangesAsync(edit, context) ? edit : null;
     }
 
@@ -114,8 +123,7 @@ internal sealed partial class CodeFixWorkspace
             .Where(reference => _projectIds.ContainsKey(reference.Compilation))
             .ToList();
 
-        // A fix must add the package that it needs, even if an earlier restore has left it.
-        var leftOvers = state.References.UnrequestedPackageIds.Intersect(Package.Ids).Select(id => id + ".dll").ToHashSet();
+        var borrowed = _packages.FindBorrowed(state).Select(id => id + ".dll").ToHashSet();
         return ProjectInfo.Create(
             id,
             VersionStamp.Default,
@@ -129,31 +137,23 @@ internal sealed partial class CodeFixWorkspace
             projectReferences: libraries.Select(library => new ProjectReference(_projectIds[library.Compilation])),
             metadataReferences: compilation
                 .References.Except(libraries)
-                .Where(reference => !leftOvers.Contains(Path.GetFileName(reference.Display ?? ""))),
+                .Where(reference => !borrowed.Contains(Path.GetFileName(reference.Display ?? ""))),
             additionalDocuments: state
-                .Configuration.Texts.Concat(ReadProjectFiles(state.File))
+                .Configuration.Texts.Concat(ReadProjectFiles(state))
                 .Select(file => CreateDocument(id, file.Path, file.Text))
         );
     }
 
     /// <summary>Returns the project file, and the file that manages its package versions unless it states them itself.</summary>
-    private IEnumerable<(string Path, SourceText Text)> ReadProjectFiles(ProjectFile project)
+    private IEnumerable<(string Path, SourceText Text)> ReadProjectFiles(ProjectAnalysisState project)
     {
-        string?[] paths = [project.Path, _root.FindFileAbove(ProjectFiles.CentralFileName, project.Directory)];
-        var files = (
-            from path in paths.OfType<string>().Select(_root.GetRelativePath)
+        var central = _root.FindFileAbove(ProjectFiles.CentralFileName, project.File.Directory);
+        string?[] paths = [project.File.Path, central is null || _packages.Get(project).Central is null ? null : central];
+        return from path in paths.OfType<string>().Select(_root.GetRelativePath)
             let text = _readText(path)
             where text is not null
-            select (path, Text: SourceText.From(text.TrimStart('\uFEFF')))
-        ).ToList();
-        var texts = string.Concat(files.Select(file => file.Text));
-        var isCentral =
-            texts.Contains("<PackageVersion ", StringComparison.Ordinal) && !GetCentralManagementOffRegex().IsMatch(texts);
-        return isCentral ? files : files.Take(1);
+            select (path, SourceText.From(text.TrimStart('\uFEFF')));
     }
-
-    [GeneratedRegex(@"<ManagePackageVersionsCentrally>\s*false", RegexOptions.IgnoreCase)]
-    private static partial Regex GetCentralManagementOffRegex();
 
     private static DocumentInfo CreateDocument(ProjectId project, string path, SourceText text) =>
         DocumentInfo.Create(

@@ -13,6 +13,7 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
     private readonly ScanRoot _root = new(options.RootPath, options.FolderPath);
     private readonly Dictionary<(CodeFindingKey Key, Proposal? Earlier), Proposal?> _proposals = [];
     private RuleFindingLocator? _locator;
+    private ScannedPackageGraphs? _packages;
     private CodeFixWorkspace? _workspace;
 
     /// <summary>Returns true if a rule has a code fix.</summary>
@@ -77,18 +78,24 @@ internal sealed class CodeFixer(CodeReaderOptions options, Func<string, string?>
             return null;
         }
 
-        _locator ??= await new CodeAnalysisRun(_root, options, progress: null, cancellationToken).LoadForFixesAsync();
+        if (_locator is null || _packages is null)
+        {
+            var run = new CodeAnalysisRun(_root, options, progress: null, cancellationToken);
+            _locator = await run.LoadForFixesAsync();
+            _packages = new(run.Projects, _root, readText);
+        }
+
         if (_locator.Find(key, cancellationToken) is not var (project, finding))
         {
             return null;
         }
 
-        if (entry.FindRequiredUpdate(project.File.Packages) is { } update)
+        if (entry.FindRequiredUpdate(_packages.Get(project)) is { } update)
         {
             return new(ProposedEdit.Refuse(update, key.At));
         }
 
-        _workspace ??= new(_locator.Projects, _root, readText);
+        _workspace ??= new(_locator.Projects, _packages, _root, readText);
         var planned = earlier?.Changes ?? [];
         var edit = await _workspace.FindEditAsync(entry.Provider, project, finding, planned, cancellationToken);
         if (edit is null)

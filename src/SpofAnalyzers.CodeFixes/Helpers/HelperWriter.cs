@@ -14,16 +14,29 @@ internal sealed class HelperWriter(FixContext context)
 
     /// <summary>Returns the name of a helper class that code at a node can use. Declares the class unless one is in reach.</summary>
     /// <param name="helper">The class.</param>
-    /// <param name="member">A part of the declaration that the code relies on, because the owner may have changed the class.</param>
     /// <param name="node">The code.</param>
-    public string Use(HelperClass helper, string member, SyntaxNode node)
+    /// <param name="parts">The parts of the declaration that the code relies on, because the owner may have changed the class.</param>
+    public string Use(HelperClass helper, SyntaxNode node, params string[] parts)
     {
         var model = context.GetModel(node);
         var referenced = model.Compilation.ReferencedAssemblyNames.Select(name => name.Name);
         var namesakes = FindNamesakes(helper).ToList();
-        var declared = namesakes.Find(other => IsInReach(other) && other.Declaration.Contains(member))
+        var declared = namesakes.Find(other => IsInReach(other) && parts.All(other.Declaration.Contains))
             ?? Declare(helper, CodeSnippets.NumberNames(helper.Name).Except(namesakes.Select(other => other.Name)).First(), node);
         _usesMissingCode |= context.PlannedChanges.Any(change => change.Helper == declared);
+        if (helper.Package is { } package)
+        {
+            // The project of the class needs the package. Another project gets it from there.
+            if (declared.Assembly == model.Compilation.AssemblyName)
+            {
+                Reference(package, node);
+            }
+            else
+            {
+                CheckNeighbors(package, node);
+            }
+        }
+
         Import(node, declared.Namespace);
         return declared.Name;
 
@@ -39,14 +52,19 @@ internal sealed class HelperWriter(FixContext context)
     public void Reference(Package package, SyntaxNode node, params string[] namespaces)
     {
         Import(node, namespaces);
+        CheckNeighbors(package, node);
         if (context.GetModel(node).Compilation.GetTypeByMetadataName(package.TypeName) is null)
         {
-            var reference = PackageVersions.Choose(package, context.GetProject(node), context, out var refusal);
+            var reference = new PackageFit(package, context.GetProject(node), context).Choose(out var refusal);
             _refusal ??= refusal;
             _usesMissingCode = true;
             _additions.AddRange(reference is null ? [] : [reference]);
         }
     }
+
+    /// <summary>Refuses the edit if code at a node would use a package beside another one with which it does not work.</summary>
+    public void CheckNeighbors(Package package, SyntaxNode node) =>
+        _refusal ??= new PackageFit(package, context.GetProject(node), context).FindBadNeighbor();
 
     /// <summary>Returns the edit with all that its changes need, or a refusal if a project cannot get that.</summary>
     public CodeEdit Complete(CodeEdit edit) =>
@@ -99,11 +117,6 @@ internal sealed class HelperWriter(FixContext context)
         var scope = node.FirstAncestorOrSelf<BaseNamespaceDeclarationSyntax>();
         var scopeName = string.Join(".", node.Ancestors().OfType<BaseNamespaceDeclarationSyntax>().Reverse().Select(n => n.Name));
         var declared = new DeclaredHelper(model.Compilation.AssemblyName!, scopeName, name, text, isPublic);
-        if (helper.Package is { } package)
-        {
-            Reference(package, node);
-        }
-
         SourceChange change;
         if (CanAddFile)
         {

@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.Text;
 
 namespace SpofAnalyzers.CodeFixes;
 
-/// <summary>Reads and changes the package references of a project, whose files a host passes as additional documents.</summary>
+/// <summary>Adds package references to a project, whose files a host passes as additional documents.</summary>
 /// <param name="project">The project. It has the central file only if that manages its versions.</param>
 internal sealed class ProjectFiles(Project project)
 {
@@ -16,37 +16,16 @@ internal sealed class ProjectFiles(Project project)
     /// <summary>True if the host lets a fix change the project file.</summary>
     public bool CanChange => _file is not null;
 
-    /// <summary>Returns the versions that the project would keep if it referenced another package, and that of this package.</summary>
-    public IEnumerable<(string Id, Version Version)> ReadVersions(string addedId)
-    {
-        var (own, all) = (Read(_file), Read(_file) + Read(_central));
-        var pinsAll = Regex.IsMatch(all, @"<CentralPackageTransitivePinningEnabled>\s*true", RegexOptions.IgnoreCase);
-        const string Item =
-            """<Package(Reference|Version)\s+Include="(?<id>[^"]+)"[^<>]*?(\sVersion(Override)?="|>\s*<Version>)(?<version>[^"<]+)""";
-        foreach (Match item in Regex.Matches(all, Item))
-        {
-            var id = item.Groups["id"].Value;
-            var text = Regex.Replace(item.Groups["version"].Value, @"\$\((\w+)\)", use => ReadProperty(all, use.Groups[1].Value));
-            var applies = pinsAll || PackageVersions.IsSame(id, addedId) || HasItem(own, "PackageReference", id);
-            if (applies && Version.TryParse(text.Trim('[', ']').Split('-')[0], out var version))
-            {
-                yield return (id, version);
-            }
-        }
-    }
-
     /// <summary>Returns the solution in which the project references a package; unchanged if the host cannot apply that.</summary>
-    public Solution Add(string id, string version)
+    public Solution Add(NewPackage package)
     {
-        var versionAttribute = $" Version=\"{version}\"";
-        var solution = Insert(project.Solution, _file, "PackageReference", id, _central is null ? versionAttribute : "");
-        return Insert(solution, _central, "PackageVersion", id, versionAttribute);
+        var version = $" Version=\"{package.Version}\"";
+        var solution = Insert(project.Solution, _file, "PackageReference", package.Id, _central is null ? version : "");
+        return package.HasCentralVersion ? solution : Insert(solution, _central, "PackageVersion", package.Id, version);
     }
 
     /// <summary>Returns the text of a file; empty for null.</summary>
     public static string Read(TextDocument? file) => $"{file?.GetTextAsync().GetAwaiter().GetResult()}";
-
-    private static string ReadProperty(string text, string name) => Regex.Match(text, $"<{name}>([^<]*)").Groups[1].Value;
 
     private static bool HasItem(string text, string itemType, string id) =>
         Regex.IsMatch(text, $"""<{itemType}\s+Include="{Regex.Escape(id)}["]""", RegexOptions.IgnoreCase);

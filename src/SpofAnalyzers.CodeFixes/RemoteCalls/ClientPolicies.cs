@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.CodeAnalysis.Operations;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Code;
@@ -13,6 +14,12 @@ namespace SpofAnalyzers.CodeFixes;
 internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<ClientFact> all, FixContext context)
 {
     public const string ResilienceNamespace = "Microsoft.Extensions.Http.Resilience";
+
+    /// <summary>The time from the start of a request after which the helper starts no retry, unless it is given a shorter one.</summary>
+    private const double DeadlineSeconds = 10;
+
+    /// <summary>A name that a class must have to be reused, because one without a deadline obeys any <c>Retry-After</c>.</summary>
+    private const string Deadline = "deadline";
 
     /// <summary>The members with which a Polly policy selects responses, such as 404, that a healthy server may give.</summary>
     private static readonly string[] ResultFilters = ["OrResult", "HandleResult", "ShouldHandle"];
@@ -53,6 +60,11 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
             clients,
             node =>
             {
+                if (step.Call.TargetMethod.ContainingAssembly.Name == Package.HttpResilience.Id)
+                {
+                    editor.Helpers.CheckNeighbors(Package.HttpResilience, node);
+                }
+
                 editor.Helpers.Import(
                     node,
                     $"{step.SetupCall.TargetMethod.ContainingNamespace}",
@@ -75,12 +87,14 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
         }
 
         var editor = new HandlerEditor(context) { KeepsBuilderType = true };
+        var limit = FormatShorterDeadline();
         var edit = editor.CreateEdit(
             "Retry the requests that are safe to repeat",
             clients,
-            node => $"Add{editor.Helpers.Use(HttpRetries, "this IHttpClientBuilder", node)}()",
+            node => $"Add{editor.Helpers.Use(HttpRetries, node, "this IHttpClientBuilder", Deadline)}({limit})",
             unsafeReason: null,
-            (node, inner) => $"{editor.Helpers.Use(HttpRetries, " Wrap(", node)}.Wrap({inner})"
+            (node, inner) =>
+                $"{editor.Helpers.Use(HttpRetries, node, " Wrap(", Deadline)}.Wrap({inner}{(limit is null ? "" : ", ")}{limit})"
         );
         return edit with
         {
@@ -119,6 +133,7 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
         )
         {
             Package = Package.HttpResilience,
+            Values = [("Seconds", $"{DeadlineSeconds}")],
             Variants = [.. Unprotected.Select(client => IsConstructed(client) ? "Constructed" : "Factory")],
         };
 
@@ -126,12 +141,24 @@ internal sealed class ClientPolicies(List<ClientFact> clients, IReadOnlyList<Cli
         all.Where(client => client is { Kind: not ClientKind.Library, Calls.Count: > 0, Resilience.IsPresentOrUnknown: false })
             .Concat(clients);
 
-    private string[] FactoryUsings => Unprotected.All(IsConstructed) ? [] : [SharedDatabase.ServicesNamespace];
+    private string[] FactoryUsings =>
+        Unprotected.All(IsConstructed) ? [] : [SharedDatabase.ServicesNamespace, "Microsoft.Extensions.Logging"];
 
     private static bool IsConstructed(ClientFact client) => client is { Kind: ClientKind.AdHoc, UnregisteredName: null };
 
     private static string FormatCall(IInvocationOperation call) =>
         $"{call.Syntax}".Substring(call.GetNameLocation().SourceSpan.Start - call.Syntax.SpanStart);
+
+    /// <summary>Returns the argument that ends the retries before a timeout replaces the last error; null if the default does.</summary>
+    /// <remarks>It is half of that timeout, which leaves the last attempt as much time as all before it took.</remarks>
+    private string? FormatShorterDeadline()
+    {
+        var seconds = clients
+            .SelectMany(client => new[] { client.TimeoutSeconds, client.Resilience.TotalTimeoutSeconds })
+            .Where(timeout => timeout > 0)
+            .Min(timeout => timeout / 2);
+        return seconds < DeadlineSeconds ? $"seconds: {seconds.Value.ToString("0.####", CultureInfo.InvariantCulture)}" : null;
+    }
 
     /// <summary>Returns why a policy may change the result of a call to a healthy server, or null.</summary>
     private string? FindChangedResult(HandlerStep step)

@@ -85,7 +85,8 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
             {
                 UnsafeReason =
                     $"You must add the table DataProtectionKeys before you deploy: run 'dotnet ef migrations add DataProtectionKeys', and apply the migration. {SignInReason}",
-                Caution = Caution,
+                Caution =
+                    $"{Caution} It reads the keys at startup, so while the database is down, it starts only after the retries of the context: 61 s instead of 1 s in one service.",
             }
         );
     }
@@ -129,7 +130,8 @@ public sealed class LocalDataProtectionKeysCodeFix() : SpofCodeFix(RuleIds.Local
             new("Store the Data Protection keys in Redis", [site.Insert(lines)])
             {
                 UnsafeReason = $"Redis must persist the keys. {SignInReason}",
-                Caution = Caution,
+                Caution =
+                    $"{Caution} It reads the keys at startup, so while Redis is down, it starts only after the timeouts of the client.",
             }
         );
 

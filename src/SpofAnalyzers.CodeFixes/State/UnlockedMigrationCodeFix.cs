@@ -48,7 +48,7 @@ public sealed class UnlockedMigrationCodeFix() : SpofCodeFix(RuleIds.UnlockedMig
         var helpers = new HelperWriter(context);
         var name = CodeSnippets.FindUnusedLocalName("migrationLock", site.GetRootOperation().Syntax);
         var statement =
-            $"using var {name} = {helpers.Use(CreateHelper(context), target.IsContext ? "Acquire(DatabaseFacade" : "Acquire(NpgsqlConnection", call)}.Acquire({target.Argument});";
+            $"using var {name} = {helpers.Use(CreateHelper(context), call, target.IsContext ? "Acquire(DatabaseFacade" : "Acquire(NpgsqlConnection")}.Acquire({target.Argument});";
         var changes = TextEdits.InsertStatementBefore(first.Syntax, statement, context.Model).ToList();
         if (
             last is not IReturnOperation

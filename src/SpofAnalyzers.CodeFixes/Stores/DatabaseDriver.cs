@@ -1,5 +1,6 @@
 using Spof.Libraries;
 using SpofAnalyzers.Code;
+using SpofAnalyzers.Search;
 
 namespace SpofAnalyzers.CodeFixes;
 
@@ -20,6 +21,10 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         new(Server.MySql, "MySql.Data.MySqlClient", "MySql"),
     ];
 
+    /// <summary>The time from the start of an opening after which its helper makes no further attempt.</summary>
+    /// <remarks>After a failure, the pool of SqlClient repeats its error for 5 s, 10 s and then 20 s, so it connects again at 35 s.</remarks>
+    public int DeadlineSeconds => Server == Server.SqlServer ? 40 : 30;
+
     private string ConnectionType => $"{Namespace}.{Prefix}Connection";
 
     private string[] CommonUsings =>
@@ -31,7 +36,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         {
             Package = Package.Polly,
             MinDotNetVersion = 6,
-            Values = [("RetryOptions", FormatRetryOptions(context))],
+            Values = [("RetryOptions", FormatRetryOptions(context)), ("Seconds", $"{DeadlineSeconds}")],
         };
 
     /// <summary>Returns the EF Core interceptor that retries opening a connection.</summary>
@@ -45,7 +50,8 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
             // From version 9.0.4, the PostgreSQL provider takes a suppressed opening as proof that the database exists.
             Values =
             [
-                ("RetryOptions", FormatRetryOptions(context)),
+                ("RetryOptions", FormatRetryOptions(context, FormatStrategyCondition(context))),
+                ("Seconds", $"{DeadlineSeconds}"),
                 ("Of", Server == Server.PostgreSql ? "<InterceptionResult>" : ""),
                 ("Result", Server == Server.PostgreSql ? "result" : "InterceptionResult.Suppress()"),
             ],
@@ -55,6 +61,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
                 EntityFramework,
                 $"{EntityFramework}.Diagnostics",
                 $"{EntityFramework}.Infrastructure",
+                $"{EntityFramework}.Storage",
                 "Microsoft.Extensions.Logging",
             ],
         };
@@ -90,23 +97,56 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         return referenced.Concat(modeled).FirstOrDefault();
     }
 
+    /// <summary>Returns the condition that leaves an error to a running execution strategy if that retries it.</summary>
+    /// <remarks>Otherwise, each attempt of the strategy would wait for the whole time again.</remarks>
+    private string FormatStrategyCondition(FixContext context)
+    {
+        var unretried =
+            Server == Server.PostgreSql ? "not DbException { IsTransient: true }"
+            : FindOmittedErrors(context) is [_, ..] numbers ? $"SqlException {{ Number: {string.Join(" or ", numbers)} }}"
+            : null;
+        return unretried is null
+            ? "ExecutionStrategy.Current is null"
+            : $"(ExecutionStrategy.Current is null || attempt.Outcome.Exception is {unretried})";
+    }
+
+    /// <summary>Returns the connection errors that EF Core retries only if they are added, and that no code may add.</summary>
+    private List<int> FindOmittedErrors(FixContext context)
+    {
+        var added = CallSearch
+            .FindCallsByName("EnableRetryOnFailure", context.Application, context.CancellationToken)
+            .Select(call => call.Arguments.FindArgument("errorNumbersToAdd")?.UnwrapConversionsAndAwaits())
+            .Where(list => list is { ConstantValue.HasValue: false })
+            .SelectMany(list => CollectionLiterals.GetElements(list!) ?? [list!])
+            .Select(element => element.GetConstantInt32())
+            .ToList();
+        int?[] errors = [Server.Driver?.UnretriedConnectionErrorNumber, Server.Driver?.UnretriedRefusalErrorNumber];
+        return added.Contains(null) ? [] : [.. errors.Except(added).OfType<int>()];
+    }
+
     /// <summary>Returns the lines that set which errors are retried, and for how long.</summary>
-    private string FormatRetryOptions(FixContext context)
+    private string FormatRetryOptions(FixContext context, params string[] conditions)
     {
         // EF Core expects error 4060 when it checks whether it must create the database.
         var createsDatabase = context.FindMention("Migrate", "MigrateAsync", "EnsureCreated", "EnsureCreatedAsync") is not null;
         var errors = Prefix switch
         {
             "Npgsql" =>
-                "System.Net.Sockets.SocketException\n    or NpgsqlException and not PostgresException { IsTransient: false } and not { InnerException: TimeoutException }",
+                "System.Net.Sockets.SocketException\n        or NpgsqlException and not PostgresException { IsTransient: false } and not { InnerException: TimeoutException }",
             "Sql" => $"SqlException {{ Number: not {(createsDatabase ? "(18456 or 4060)" : "18456")} }}",
             _ => "MySqlException { Number: 1042 or 1053 }",
         };
-        var delays =
-            Server == Server.SqlServer
-                ? "// After a failure, the pool repeats its error for 5 s, then 10 s, then 20 s.\nBackoffType = DelayBackoffType.Exponential,\nDelay = TimeSpan.FromSeconds(6),\nMaxRetryAttempts = 3,"
-                : "Delay = TimeSpan.FromSeconds(1),\nMaxRetryAttempts = 30,";
-        var lines = $"ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is {errors}),\n{delays}";
-        return string.Join("\n", lines.Split('\n').Select(line => new string(' ', 12) + line));
+        string[] all =
+        [
+            "DateTime.UtcNow < attempt.Context.Properties.GetValue(Deadline, default)",
+            .. conditions,
+            $"attempt.Outcome.Exception is {errors}",
+        ];
+        var lines = $"""
+            ShouldHandle = attempt => ValueTask.FromResult({string.Join("\n    && ", all)}),
+            Delay = TimeSpan.FromSeconds(1),
+            MaxRetryAttempts = int.MaxValue,
+            """;
+        return string.Join("\n", lines.Replace("\r", "").Split('\n').Select(line => new string(' ', 12) + line));
     }
 }

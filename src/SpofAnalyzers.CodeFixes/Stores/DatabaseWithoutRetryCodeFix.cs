@@ -1,4 +1,3 @@
-using Spof.Libraries;
 using Spof.Shared;
 
 namespace SpofAnalyzers.CodeFixes;
@@ -79,8 +78,9 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
             return null;
         }
 
-        var errors = driver.Server.Driver?.UnretriedConnectionErrorNumber is { } number
-            ? $"errorNumbersToAdd: new[] {{ {number} }}"
+        var errors = driver.Server.Driver
+            is { UnretriedConnectionErrorNumber: { } lost, UnretriedRefusalErrorNumber: { } refused }
+            ? $"errorNumbersToAdd: new[] {{ {lost}, {refused} }}"
             : "";
         var options = context.FindUnusedName(driver.Prefix.ToLowerInvariant(), provider);
         var changes = last.Expression is SimpleLambdaExpressionSyntax lambda
@@ -91,22 +91,11 @@ public sealed class DatabaseWithoutRetryCodeFix() : SpofCodeFix(RuleIds.Database
             )
             : [TextEdits.Append(last, $", {options} => {options}.EnableRetryOnFailure({errors})")];
 
-        // A host list in a setting that is not known would get no retries, and the MySQL providers were not measured.
-        var retriesFailover =
-            driver.Server == Server.SqlServer
-            || (
-                driver.Server == Server.PostgreSql
-                && context.GetProperty(DatabaseWithoutRetryRule.SingleHostPropertyKey) is not null
-            );
-        var onlyReads = RetrySafety.OnlyQueries(driver, context);
         return new("Retry commands with EnableRetryOnFailure", changes)
         {
             UnsafeReason =
-                !onlyReads ? "It repeats a save whose commit was not answered, which can insert a row twice."
-                : !retriesFailover ? "It may not retry the errors of a failover, such as that of a host list without a primary."
-                : null,
-            IsAlternative = !onlyReads || !retriesFailover,
-            Caution = "The program only reads. If it saves later, EF Core may repeat a save whose commit was not answered.",
+                "It repeats a save whose commit was not answered, which can insert a row twice. It has no deadline, so a call can take minutes.",
+            IsAlternative = true,
         };
     }
 }

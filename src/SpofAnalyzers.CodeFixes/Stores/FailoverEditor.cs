@@ -9,13 +9,17 @@ namespace SpofAnalyzers.CodeFixes;
 /// <summary>Builds one edit that makes contexts or connections wait for their database.</summary>
 internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
 {
-    private const string Caution =
-        "Calls and health checks wait up to about 30 s for the database, also those that have a fallback. A command that is running when the server fails is not repeated.";
+    /// <summary>A name that a class must have to be reused, because one without a deadline can wait for minutes.</summary>
+    private const string Deadline = nameof(Deadline);
     private const string InterceptorType = "Microsoft.EntityFrameworkCore.Diagnostics.IDbConnectionInterceptor";
 
     private string? _unsafeReason;
 
     public HelperWriter Helpers { get; } = new(context);
+
+    private string Caution =>
+        $"Calls and health checks, also those that have a fallback, try to connect for {driver.DeadlineSeconds} s, and then finish their last attempt. "
+        + "A command that is running when the server fails is not repeated.";
 
     public CodeEdit CreateEdit(string title, IEnumerable<SourceChange> changes) =>
         Helpers.Complete(new(title, [.. changes]) { UnsafeReason = _unsafeReason, Caution = Caution });
@@ -33,7 +37,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
             _unsafeReason = "A connection string turns pooling off, so each opening would connect twice.";
         }
 
-        var interceptor = Helpers.Use(driver.GetInterceptor(context), "ConnectionOpeningAsync", provider);
+        var interceptor = Helpers.Use(driver.GetInterceptor(context), provider, "ConnectionOpeningAsync", Deadline);
         var call = $"AddInterceptors(new {interceptor}())";
         if (context.GetOperation(provider) is not IInvocationOperation { Type.Name: "IServiceCollection" } registration)
         {
@@ -85,7 +89,7 @@ internal sealed class FailoverEditor(DatabaseDriver driver, FixContext context)
         SyntaxNameIndex.GetSimpleName(call)!.EndsWith("Async", StringComparison.Ordinal);
 
     private string FormatOpen(string suffix, IEnumerable<string> arguments, SyntaxNode node) =>
-        $"{Helpers.Use(driver.GetRetries(context), " OpenAsync<T>(", node)}.Open{suffix}({string.Join(", ", arguments)})";
+        $"{Helpers.Use(driver.GetRetries(context), node, " OpenAsync<T>(", Deadline)}.Open{suffix}({string.Join(", ", arguments)})";
 
     private Replacement RetryOpening(ConnectionOpening opening)
     {

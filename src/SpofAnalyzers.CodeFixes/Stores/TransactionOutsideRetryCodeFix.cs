@@ -135,7 +135,7 @@ public sealed class TransactionOutsideRetryCodeFix() : SpofCodeFix(RuleIds.Trans
         var dependencies = context.FindUnusedName("dependencies", call);
         var arguments = string.Join(", ", call.ArgumentList.Arguments.Select(argument => $"{argument}").Prepend(dependencies));
         var strategy =
-            $"new {editor.Helpers.Use(Strategy, ": IExecutionStrategy", call)}({dependencies}, new {context.FormatType(type, call)}({arguments}))";
+            $"new {editor.Helpers.Use(Strategy, call, ": IExecutionStrategy")}({dependencies}, new {context.FormatType(type, call)}({arguments}))";
         var span = TextSpan.FromBounds(retries.GetNameLocation().SourceSpan.Start, call.Span.End);
         List<SourceChange> changes =
         [

@@ -113,6 +113,30 @@ public sealed class DatabaseCodeFixTests
     }
 
     [Fact]
+    public async Task The_option_of_SQL_Server_lists_the_errors_of_a_lost_and_of_a_refused_connection()
+    {
+        _solution.AddHost(Registration.Replace("Npgsql", "SqlServer"), Context);
+
+        Assert.Contains("errorNumbersToAdd: new[] { 0, 10061 }", await _solution.ApplyUnsafeAsync("no deadline"));
+        Assert.Empty(await _solution.GetDiagnosticsAsync());
+    }
+
+    [Theory]
+    [InlineData("", "Current is null || attempt.Outcome.Exception is SqlException { Number: 0 or 10061 })")]
+    [InlineData("errorNumbersToAdd: [0]", "Current is null || attempt.Outcome.Exception is SqlException { Number: 10061 })")]
+    [InlineData("errorNumbersToAdd: [0, 10061]", "&& ExecutionStrategy.Current is null")]
+    [InlineData("errorNumbersToAdd: args.Select(int.Parse).ToList()", "&& ExecutionStrategy.Current is null")]
+    public async Task The_interceptor_leaves_to_a_strategy_the_errors_that_it_retries(string errors, string expected)
+    {
+        var solution = new FixSolution(new TransactionOutsideRetryCodeFix(), WorkspaceKind.MSBuild).AddHost(
+            $"services.AddDbContext<Db>(o => o.UseSqlServer({Text}, p => p.EnableRetryOnFailure({errors})));",
+            Context + "class Orders { void Save(Db db) { using var t = db.Database.BeginTransaction(); db.SaveChanges(); } }"
+        );
+
+        Assert.Contains(expected, await solution.FixAllAsync());
+    }
+
+    [Fact]
     public async Task A_connection_of_SqlClient_can_get_its_retry_logic()
     {
         _solution.AddLibrary(

@@ -35,6 +35,39 @@ public sealed class UnprotectedClientCodeFixTests
     }
 
     [Theory]
+    [InlineData("services.AddHttpClient<Vendor>(c => c.Timeout = TimeSpan.FromSeconds(3))", "http", "Retries(seconds: 1.5)")]
+    [InlineData("services.AddHttpClient<Vendor>(c => c.Timeout = TimeSpan.FromSeconds(20))", "http", Handler)]
+    [InlineData("services.AddHttpClient<Vendor>(c => c.Timeout = Timeout.InfiniteTimeSpan)", "http", Handler)]
+    [InlineData("", "new HttpClient { Timeout = TimeSpan.FromSeconds(8) }", "HttpClientHandler(), seconds: 4)")]
+    public async Task The_retries_end_before_the_timeout_of_the_client(string setup, string client, string expected) =>
+        Assert.Contains(expected, await Create(setup, client).FixAllAsync());
+
+    [Fact]
+    public async Task A_helper_without_a_deadline_is_not_reused()
+    {
+        const string Earlier =
+            "static class HttpRetries { public static IHttpClientBuilder AddHttpRetries(this IHttpClientBuilder b) => b; }";
+        var solution = new FixSolution(new UnprotectedClientCodeFix()).AddHost(
+            $$"""{{Typed}}; builder.Build().MapGet("/", (Vendor vendor, string url) => vendor.Get(url));""",
+            "class Vendor(HttpClient http) { public Task Get(string url) => http.GetStringAsync(url); }" + Earlier
+        );
+
+        Assert.Contains("AddHttpRetries2()", await solution.FixAllAsync());
+    }
+
+    [Theory]
+    [InlineData("Microsoft.ApplicationInsights.AspNetCore", "2.22.0.997", 0)]
+    [InlineData("Microsoft.ApplicationInsights.AspNetCore", "2.23.0.29", 5)]
+    [InlineData("Autofac.Extensions.DependencyInjection", "8.0.0.0", 0)]
+    [InlineData("Autofac.Extensions.DependencyInjection", "9.0.0.0", 5)]
+    public async Task No_edit_uses_the_resilience_package_beside_a_bad_neighbor(string assembly, string version, int edits)
+    {
+        var solution = Create($"services.AddHttpClient(\"b\").AddStandardResilienceHandler();\n{Typed}", "http");
+
+        Assert.Equal(edits, (await solution.AddAssembly(assembly, version).GetTitlesAsync()).Count());
+    }
+
+    [Theory]
     [InlineData($"var b = {Typed}; b.AddHttpMessageHandler<Token>()", "http", "Another handler")]
     [InlineData(Typed + ".ConfigurePrimaryHttpMessageHandler(() => new Token())", "http", "Another handler")]
     [InlineData("", "new HttpClient(new Token())", "Another handler")]

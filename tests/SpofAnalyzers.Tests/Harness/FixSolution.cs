@@ -28,6 +28,17 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
     /// <summary>Adds a library, which all later hosts reference.</summary>
     public FixSolution AddLibrary(string code) => Add("Library", code, OutputKind.DynamicallyLinkedLibrary, "{}");
 
+    /// <summary>Makes the last project reference an empty assembly.</summary>
+    public FixSolution AddAssembly(string name, string version)
+    {
+        var code = CSharpSyntaxTree.ParseText($"[assembly: System.Reflection.AssemblyVersion(\"{version}\")]");
+        var assembly = CSharpCompilation.Create(name, [code], ReferenceBag.All, new(OutputKind.DynamicallyLinkedLibrary));
+        using var image = new MemoryStream();
+        Assert.True(assembly.Emit(image).Success);
+        Solution = Solution.AddMetadataReference(Solution.ProjectIds[^1], MetadataReference.CreateFromImage(image.ToArray()));
+        return this;
+    }
+
     /// <summary>Runs Fix All, and checks that the result compiles and has no diagnostic. Returns the text of all <c>Code.cs</c> files.</summary>
     public async Task<string> FixAllAsync()
     {
@@ -60,8 +71,7 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var sample = await File.ReadAllTextAsync(Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), file));
         Assert.Equal(Normalize($"{written}"), Normalize(sample));
 
-        static string Normalize(string code) =>
-            Regex.Replace(code, @"namespace \w+;|using [\w.]+;|MaxRetryAttempts = \d+|[?\s]", "");
+        static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|using [\w.]+;|AddSeconds\(\d+\)|[?,\s]", "");
     }
 
     /// <summary>Returns the titles of the light bulb menu.</summary>

@@ -13,6 +13,7 @@ public static class PostgresWithRetries
         );
         var app = builder.Build();
         app.MapGet("/create", async (PostgresWithRetriesDb db) => await db.Database.EnsureCreatedAsync() ? "ok" : "it exists");
+        app.MapGet("/count", (PostgresWithRetriesDb db) => db.Set<Line>().CountAsync());
         app.MapGet("/run", async (PostgresWithRetriesDb db, int order) =>
         {
             await using var transaction = await db.Database.BeginTransactionAsync();

@@ -8,6 +8,7 @@ var app = args[0] switch
     nameof(PostgresWithRetries) => PostgresWithRetries.CreateApp(builder),
     nameof(MariaContext) => MariaContext.CreateApp(builder),
     nameof(MariaDapper) => MariaDapper.CreateApp(builder),
+    nameof(SqlServerContext) => SqlServerContext.CreateApp(builder),
     nameof(RedisInSettings) => RedisInSettings.CreateApp(builder),
     nameof(RedisFromDeployment) => RedisFromDeployment.CreateApp(builder),
     nameof(RedisWithSentinels) => RedisWithSentinels.CreateApp(builder),
@@ -17,6 +18,7 @@ var app = args[0] switch
     nameof(ThirdParty) => ThirdParty.CreateApp(builder),
     nameof(WithoutFallback) => WithoutFallback.CreateApp(builder),
     nameof(StaticClient) => StaticClient.CreateApp(builder),
+    nameof(ClientsWithTimeouts) => ClientsWithTimeouts.CreateApp(builder),
     nameof(FixedAddress) => FixedAddress.CreateApp(builder),
     _ => throw new ArgumentException($"Unknown scenario '{args[0]}'."),
 };

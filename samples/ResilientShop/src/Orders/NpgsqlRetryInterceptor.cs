@@ -2,6 +2,7 @@ using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
 using Polly;
 
@@ -11,22 +12,34 @@ namespace Orders;
 internal sealed class NpgsqlRetryInterceptor : DbConnectionInterceptor
 {
     private static readonly ResiliencePropertyKey<DbContext?> Owner = new(nameof(Owner));
+    private static readonly ResiliencePropertyKey<DateTime> Deadline = new(nameof(Deadline));
     private static readonly ResiliencePipeline<InterceptionResult> Pipeline = new ResiliencePipelineBuilder<InterceptionResult>()
-        // EF Core then opens the connection itself, and reports any error. Otherwise, CanConnect would always return true.
-        .AddFallback(new() { FallbackAction = _ => Outcome.FromResultAsValueTask(default(InterceptionResult)) })
+        // EF Core then opens the connection itself, because it must see an error of the server, such as a missing database.
+        .AddFallback(
+            new()
+            {
+                ShouldHandle = new PredicateBuilder<InterceptionResult>().Handle<PostgresException>(),
+                FallbackAction = _ => default,
+            }
+        )
         .AddRetry(
             new()
             {
                 ShouldHandle = attempt =>
                     ValueTask.FromResult(
-                        attempt.Outcome.Exception
-                            is System.Net.Sockets.SocketException
-                                or NpgsqlException
-                                and not PostgresException { IsTransient: false }
-                                and not { InnerException: TimeoutException }
+                        DateTime.UtcNow < attempt.Context.Properties.GetValue(Deadline, default)
+                            && (
+                                ExecutionStrategy.Current is null
+                                || attempt.Outcome.Exception is not DbException { IsTransient: true }
+                            )
+                            && attempt.Outcome.Exception
+                                is System.Net.Sockets.SocketException
+                                    or NpgsqlException
+                                    and not PostgresException { IsTransient: false }
+                                    and not { InnerException: TimeoutException }
                     ),
                 Delay = TimeSpan.FromSeconds(1),
-                MaxRetryAttempts = 5,
+                MaxRetryAttempts = int.MaxValue,
                 OnRetry = retry =>
                 {
                     var logger = retry
@@ -52,7 +65,7 @@ internal sealed class NpgsqlRetryInterceptor : DbConnectionInterceptor
                 connection.Close();
                 return result;
             },
-            CreateContext(eventData, CancellationToken.None)
+            CreateContext(eventData.Context, CancellationToken.None)
         );
 
     public override ValueTask<InterceptionResult> ConnectionOpeningAsync(
@@ -68,13 +81,14 @@ internal sealed class NpgsqlRetryInterceptor : DbConnectionInterceptor
                 await connection.CloseAsync();
                 return result;
             },
-            CreateContext(eventData, cancellationToken)
+            CreateContext(eventData.Context, cancellationToken)
         );
 
-    private static ResilienceContext CreateContext(ConnectionEventData eventData, CancellationToken cancellationToken)
+    private static ResilienceContext CreateContext(DbContext? owner, CancellationToken cancellationToken)
     {
         var context = ResilienceContextPool.Shared.Get(cancellationToken);
-        context.Properties.Set(Owner, eventData.Context);
+        context.Properties.Set(Owner, owner);
+        context.Properties.Set(Deadline, DateTime.UtcNow.AddSeconds(5));
         return context;
     }
 }

@@ -16,7 +16,7 @@ builder
         client.BaseAddress = new Uri(builder.Configuration["Services:Inventory"]!);
         client.Timeout = TimeSpan.FromSeconds(6);
     })
-    .AddHttpRetries();
+    .AddHttpRetries(seconds: 5);
 
 builder.Services.Configure<PaymentOptions>(builder.Configuration.GetSection("Payments"));
 builder

@@ -16,20 +16,16 @@ public sealed class RetryFixTests
     private const string Call = """(IHttpClientFactory f) => f.CreateClient("a").GetStringAsync("/")""";
 
     [Theory]
-    [InlineData("db.Rows.Take(20).ToListAsync()", "EnableRetryOnFailure")]
-    [InlineData("{ db.Rows.Add(new(1)); db.SaveChanges(); }", "AddInterceptors")]
-    [InlineData("db.SaveChangesAsync()", "AddInterceptors")]
-    [InlineData("{ foreach (var row in db.Rows) { } }", "EnableRetryOnFailure")]
-    [InlineData("db.Rows.ExecuteDelete()", "AddInterceptors")]
-    [InlineData("db.Database.BeginTransaction()", "AddInterceptors")]
-    [InlineData("{ db.Rows.Count(); Unrestored.Run(db); }", "AddInterceptors")]
-    public async Task The_retries_of_EF_Core_are_used_only_if_all_code_allows_them(string body, string expected)
+    [InlineData("db.Rows.Take(20).ToListAsync()")]
+    [InlineData("{ db.Rows.Add(new(1)); db.SaveChanges(); }")]
+    [InlineData("db.Database.BeginTransaction()")]
+    public async Task A_context_gets_the_interceptor_because_the_retries_of_EF_Core_have_no_deadline(string body)
     {
         using var folder = Create(Registration, "(Db db) => " + body, Context);
 
         await folder.WriteAsync("SPOF2003");
 
-        Assert.Contains(expected, folder.Read(ProgramPath));
+        Assert.Contains("AddInterceptors", folder.Read(ProgramPath));
     }
 
     [Theory]
@@ -49,7 +45,7 @@ public sealed class RetryFixTests
             package
         );
 
-        await folder.WriteAsync("SPOF2003");
+        await folder.WriteAsync("SPOF2003", "--unsafe");
 
         Assert.Contains(expected, folder.Read(ProgramPath));
     }
@@ -264,7 +260,7 @@ public sealed class RetryFixTests
     public async Task The_version_of_the_package_goes_into_the_central_file()
     {
         const string Central =
-            "<Project>\n  <ItemGroup>\n    <PackageVersion Include=\"Polly\" Version=\"8.9.1\" />\n  </ItemGroup>\n</Project>\n";
+            "<Project>\n  <PropertyGroup><ManagePackageVersionsCentrally>true</ManagePackageVersionsCentrally></PropertyGroup>\n  <ItemGroup>\n    <PackageVersion Include=\"Polly\" Version=\"8.9.1\" />\n  </ItemGroup>\n</Project>\n";
         using var folder = Create(Client, Call).Add(ProjectPath, CreateProject("")).Add("Directory.Packages.props", Central);
 
         await folder.WriteAsync("SPOF3001");
