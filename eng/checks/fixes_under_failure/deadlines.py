@@ -1,7 +1,8 @@
 """Checks that a fixed program gives up in time if its server does not return, and with the same exception as before the fix."""
 import concurrent.futures
 import contextlib
-import functools
+import itertools
+import os
 import socket
 import time
 from collections.abc import Callable, Iterator
@@ -9,9 +10,10 @@ from typing import NamedTuple
 
 from .builds import Build
 from .fixes import serve_http
-from .processes import LOOPBACK, Run, find_free_ports
+from .processes import Run
 
-PATIENCE_SECONDS = 150
+PATIENCE_SECONDS, PORT = 150, 8080
+HOSTS = itertools.count(1)  # Each run has its own loopback address, so that parallel runs do not reach each other.
 
 
 class Client(NamedTuple):
@@ -25,31 +27,35 @@ class Client(NamedTuple):
 
 class Outage(NamedTuple):
     client: Client
-    server: Callable[[int], contextlib.AbstractContextManager]
+    server: Callable[[str], contextlib.AbstractContextManager]
     seconds: int  # The longest time that the request may take after the fix: the deadline, and one attempt.
     is_retried: bool = True
 
 
-def refuse(_port: int) -> contextlib.AbstractContextManager:
+def refuse(_host: str) -> contextlib.AbstractContextManager:
     return contextlib.nullcontext()
 
 
-def stay_silent(port: int) -> contextlib.AbstractContextManager:
-    return socket.create_server((LOOPBACK, port), backlog=128)
+def stay_silent(host: str) -> contextlib.AbstractContextManager:
+    return socket.create_server((host, PORT), backlog=128)
 
 
 @contextlib.contextmanager
-def drop_packets(port: int) -> Iterator[None]:
+def drop_packets(host: str) -> Iterator[None]:
     """Linux ignores a new connection while the queue of a listener is full."""
-    with socket.create_server((LOOPBACK, port), backlog=0), socket.create_connection((LOOPBACK, port)):
+    with socket.create_server((host, PORT), backlog=0), socket.create_connection((host, PORT)):
         yield
+
+
+def answer(**response: int) -> Callable[[str], contextlib.AbstractContextManager]:
+    return lambda host: serve_http(PORT, host=host, **response)
 
 
 HTTP = Client("InternalService", "Inventory:Url", {"inventory.internal": "{host}:{port}"})
 HURRIED = HTTP._replace(file="ClientsWithTimeouts")
 HOST_LIST = Client(
     "PostgresHostList", "ConnectionStrings:HostList",
-    {"db-a.internal:5432": "{host}:{port}", "db-b.internal:5432": "localhost:{port};Timeout=3"},
+    {"db-a.internal:5432": "{host}:{port}", "db-b.internal:5432": "{host}:{port};Timeout=3"},
 )
 STRATEGY = Client("PostgresWithRetries", "ConnectionStrings:OneHost", {"db-a.internal:5432": "{host}:{port}"}, "/count")
 DAPPER = Client("MariaDapper", "ConnectionStrings:Dapper", {"maria-a.internal,maria-b.internal": "{host};Port={port}"})
@@ -57,10 +63,10 @@ MARIA = DAPPER._replace(file="MariaContext", key="ConnectionStrings:Maria")
 SQL_SERVER = Client("SqlServerContext", "ConnectionStrings:SqlServer", {"sql.internal,1433": "{host},{port}"})
 OUTAGES = {
     "deadline-http-refused": Outage(HTTP, refuse, 12),
-    "deadline-http-429": Outage(HTTP, functools.partial(serve_http, status=429, retry_after=60), 5, is_retried=False),
-    "deadline-http-429-brief": Outage(HTTP, functools.partial(serve_http, status=429, retry_after=4), 12),
+    "deadline-http-429": Outage(HTTP, answer(status=429, retry_after=60), 5, is_retried=False),
+    "deadline-http-429-brief": Outage(HTTP, answer(status=429, retry_after=4), 12),
     "deadline-http-short-timeout": Outage(HURRIED, refuse, 5),
-    "deadline-http-slow-503": Outage(HURRIED, functools.partial(serve_http, status=503, delay=2), 5, is_retried=False),
+    "deadline-http-slow-503": Outage(HURRIED, answer(status=503, delay=2), 5, is_retried=False),
     "deadline-http-silent": Outage(HURRIED, stay_silent, 6, is_retried=False),
     "deadline-http-connect-timeout": Outage(HURRIED._replace(path="/connect"), drop_packets, 15),
     "deadline-postgres-refused": Outage(HOST_LIST, refuse, 40),
@@ -81,13 +87,13 @@ class Result(NamedTuple):
 
 def observe(outage: Outage, build: Build) -> Result:
     client = outage.client
-    [port] = find_free_ports(1)
-    with Run(build, client.file) as run, outage.server(port):
-        run.start_program(client.key, {old: new.format(host=LOOPBACK, port=port) for old, new in client.addresses.items()})
+    host = f"127.{1 + os.getpid() % 250}.0.{next(HOSTS)}"
+    with Run(build, client.file) as run, outage.server(host):
+        run.start_program(client.key, {old: new.format(host=host, port=PORT) for old, new in client.addresses.items()})
         start = time.monotonic()
         response = run.request(client.path, timeout=PATIENCE_SECONDS)
         seconds = time.monotonic() - start
-        log = run.program.read_log()
+        log = run.program.read_log() if run.program else ""
     retries = log.count("Retrying the database connection") + log.count("Retrying an HTTP request")
     return Result(response.partition(":")[0].partition(" (")[0].rpartition(".")[2], seconds, retries)
 

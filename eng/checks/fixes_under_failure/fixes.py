@@ -69,7 +69,7 @@ def replace_instance(run):
 
 
 @contextlib.contextmanager
-def serve_http(port, text=OK, status=200, delay=0, keep_alive=False, retry_after=None):
+def serve_http(port, text=OK, status=200, delay=0, keep_alive=False, retry_after=None, host=LOOPBACK):
     """Yields the targets of the requests. With keep_alive, open connections are still served after the listener closes."""
     requests = []
 
@@ -93,7 +93,7 @@ def serve_http(port, text=OK, status=200, delay=0, keep_alive=False, retry_after
         def log_message(self, *_):
             pass
 
-    with http.server.ThreadingHTTPServer((LOOPBACK, port), Handler) as server:
+    with http.server.ThreadingHTTPServer((host, port), Handler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         try:
             yield requests

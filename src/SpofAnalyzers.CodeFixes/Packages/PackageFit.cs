@@ -67,7 +67,7 @@ internal sealed class PackageFit(Package package, Project project, FixContext co
         }
 
         var knowsBasis = package.Basis.SelectMany(Own.Find).Any(use => use.Range.Lowest is not null);
-        return package.Basis is [var basis, ..] && !knowsBasis && Own.Resolved.Count == 0
+        return package.Basis is [var basis, ..] && !knowsBasis
             ? $"Run 'dotnet restore' first. The version of {package.Id} must fit that of {basis}, which is not known."
             : null;
     }

@@ -51,7 +51,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         return use.Driver switch
         {
             ConnectionDriver.SqlClient when use.Options.Contains(ConnectionUse.MultiSubnetByDefaultOption) =>
-                FindSqlServerConflict(keywords) ?? FindMirroringConflict(keywords),
+                FindSqlServerConflict(keywords),
             ConnectionDriver.SqlClient => FindSqlServerConflict(keywords) ?? FindListenerConflict(connectionString, keywords),
             ConnectionDriver.OldSqlClient => FindUnsupportedSpelling(connectionString) ?? FindSqlServerConflict(keywords),
             ConnectionDriver.Npgsql => FindNpgsqlMultiHostConflict(keywords, use),
@@ -128,16 +128,6 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
             )
             : null;
     }
-
-    /// <summary>Detects mirroring where <c>MultiSubnetFailover</c> is on by default (dotnet/SqlClient, doc/networking-defaults.md).</summary>
-    private static FailoverConflict? FindMirroringConflict(ConnectionKeywords keywords) =>
-        keywords.Has("multisubnetfailover") || string.IsNullOrEmpty(keywords["failoverpartner"])
-            ? null
-            : new(
-                "'Failover Partner' does not work with 'MultiSubnetFailover', which SqlClient 8 turns on by default. Add 'MultiSubnetFailover=False'",
-                "Add 'MultiSubnetFailover=False'.",
-                IsCertain: false
-            );
 
     /// <summary>
     /// Detects a host that is named like an availability group listener and is used without <c>MultiSubnetFailover</c>. On .NET,
