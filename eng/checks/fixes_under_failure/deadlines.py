@@ -29,7 +29,7 @@ class Outage(NamedTuple):
     client: Client
     server: Callable[[str], contextlib.AbstractContextManager]
     seconds: int  # The longest time that the request may take after the fix: the deadline, and one attempt.
-    is_retried: bool = True
+    logs_retries: bool = True
 
 
 def refuse(_host: str) -> contextlib.AbstractContextManager:
@@ -63,16 +63,16 @@ MARIA = DAPPER._replace(file="MariaContext", key="ConnectionStrings:Maria")
 SQL_SERVER = Client("SqlServerContext", "ConnectionStrings:SqlServer", {"sql.internal,1433": "{host},{port}"})
 OUTAGES = {
     "deadline-http-refused": Outage(HTTP, refuse, 12),
-    "deadline-http-429": Outage(HTTP, answer(status=429, retry_after=60), 5, is_retried=False),
+    "deadline-http-429": Outage(HTTP, answer(status=429, retry_after=60), 5, logs_retries=False),
     "deadline-http-429-brief": Outage(HTTP, answer(status=429, retry_after=4), 12),
     "deadline-http-short-timeout": Outage(HURRIED, refuse, 5),
-    "deadline-http-slow-503": Outage(HURRIED, answer(status=503, delay=2), 5, is_retried=False),
-    "deadline-http-silent": Outage(HURRIED, stay_silent, 6, is_retried=False),
+    "deadline-http-slow-503": Outage(HURRIED, answer(status=503, delay=2), 5, logs_retries=False),
+    "deadline-http-silent": Outage(HURRIED, stay_silent, 6, logs_retries=False),
     "deadline-http-connect-timeout": Outage(HURRIED._replace(path="/connect"), drop_packets, 15),
     "deadline-postgres-refused": Outage(HOST_LIST, refuse, 40),
     "deadline-postgres-silent": Outage(HOST_LIST, stay_silent, 50),
-    "deadline-postgres-strategy": Outage(STRATEGY, refuse, 70, is_retried=False),  # The owner's retries take 60 s, as before.
-    "deadline-mysql-refused": Outage(MARIA, refuse, 40),
+    "deadline-postgres-strategy": Outage(STRATEGY, refuse, 70, logs_retries=False),  # The owner's retries take 60 s, as before.
+    "deadline-mysql-refused": Outage(MARIA, refuse, 40, logs_retries=False),  # AutoDetect runs before there is a logger.
     "deadline-mysql-silent": Outage(DAPPER, stay_silent, 50),
     "deadline-sqlserver-refused": Outage(SQL_SERVER, refuse, 50),
     "deadline-sqlserver-silent": Outage(SQL_SERVER, stay_silent, 50),
@@ -103,7 +103,7 @@ def check_outage(name: str, before: Build, after: Build) -> tuple[bool, str]:
     outage = OUTAGES[name]
     unfixed, fixed = observe(outage, before), observe(outage, after)
     fails_alike = fixed.exception == unfixed.exception and fixed.exception.endswith("Exception")
-    has_passed = fails_alike and fixed.seconds <= outage.seconds and (fixed.retries > 0) == outage.is_retried
+    has_passed = fails_alike and fixed.seconds <= outage.seconds and (fixed.retries > 0) == outage.logs_retries
     return has_passed, (
         f"{name}: before: {unfixed.exception} in {unfixed.seconds:.0f} s; "
         f"after: {fixed.exception} in {fixed.seconds:.0f} s, {fixed.retries} retries"
