@@ -145,7 +145,7 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
         var lines = $"""
             ShouldHandle = attempt => ValueTask.FromResult({string.Join("\n    && ", all)}),
             Delay = TimeSpan.FromSeconds(1),
-            MaxRetryAttempts = int.MaxValue,
+            MaxRetryAttempts = {DeadlineSeconds},
             """;
         return string.Join("\n", lines.Replace("\r", "").Split('\n').Select(line => new string(' ', 12) + line));
     }

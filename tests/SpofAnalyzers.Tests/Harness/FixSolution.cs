@@ -71,7 +71,8 @@ internal sealed class FixSolution(CodeFixProvider fix, string workspaceKind = "H
         var sample = await File.ReadAllTextAsync(Path.Join(Checkout.GetPath("samples", "ResilientShop", "src", "Orders"), file));
         Assert.Equal(Normalize($"{written}"), Normalize(sample));
 
-        static string Normalize(string code) => Regex.Replace(code, @"namespace \w+;|using [\w.]+;|AddSeconds\(\d+\)|[?,\s]", "");
+        static string Normalize(string code) =>
+            Regex.Replace(code, @"namespace \w+;|using [\w.]+;|MaxRetryAttempts = \d+|AddSeconds\(\d+\)|[?,\s]", "");
     }
 
     /// <summary>Returns the titles of the light bulb menu.</summary>

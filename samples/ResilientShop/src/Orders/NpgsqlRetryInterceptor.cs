@@ -39,7 +39,7 @@ internal sealed class NpgsqlRetryInterceptor : DbConnectionInterceptor
                                     and not { InnerException: TimeoutException }
                     ),
                 Delay = TimeSpan.FromSeconds(1),
-                MaxRetryAttempts = int.MaxValue,
+                MaxRetryAttempts = 5,
                 OnRetry = retry =>
                 {
                     var logger = retry
