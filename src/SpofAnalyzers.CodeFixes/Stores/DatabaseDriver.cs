@@ -1,6 +1,6 @@
 using Spof.Libraries;
 using SpofAnalyzers.Code;
-using SpofAnalyzers.Search;
+using SpofAnalyzers.Connections;
 
 namespace SpofAnalyzers.CodeFixes;
 
@@ -113,15 +113,9 @@ internal sealed record DatabaseDriver(Server Server, string Namespace, string Pr
     /// <summary>Returns the connection errors that EF Core retries only if they are added, and that no code may add.</summary>
     private List<int> FindOmittedErrors(FixContext context)
     {
-        var added = CallSearch
-            .FindCallsByName("EnableRetryOnFailure", context.Application, context.CancellationToken)
-            .Select(call => call.Arguments.FindArgument("errorNumbersToAdd")?.UnwrapConversionsAndAwaits())
-            .Where(list => list is { ConstantValue.HasValue: false })
-            .SelectMany(list => CollectionLiterals.GetElements(list!) ?? [list!])
-            .Select(element => element.GetConstantInt32())
-            .ToList();
+        var calls = CallSearch.FindCallsByName("EnableRetryOnFailure", context.Application, context.CancellationToken).ToList();
         int?[] errors = [Server.Driver?.UnretriedConnectionErrorNumber, Server.Driver?.UnretriedRefusalErrorNumber];
-        return added.Contains(null) ? [] : [.. errors.Except(added).OfType<int>()];
+        return [.. errors.OfType<int>().Where(error => calls.TrueForAll(call => LostConnectionRetries.Omits(call, error)))];
     }
 
     /// <summary>Returns the lines that set which errors are retried, and for how long.</summary>

@@ -7,13 +7,12 @@ internal static class LostConnectionRetries
     /// Returns true if the <c>EnableRetryOnFailure</c> call retries only other errors. Returns false if its error list is
     /// unknown.
     /// </summary>
-    public static bool AreExcluded(IInvocationOperation enableRetryCall, Server server)
-    {
-        if (server.Driver?.UnretriedConnectionErrorNumber is not { } number)
-        {
-            return false;
-        }
+    public static bool AreExcluded(IInvocationOperation enableRetryCall, Server server) =>
+        server.Driver?.UnretriedConnectionErrorNumber is { } number && Omits(enableRetryCall, number);
 
+    /// <summary>Returns true if an <c>EnableRetryOnFailure</c> call is known not to add an error number.</summary>
+    public static bool Omits(IInvocationOperation enableRetryCall, int number)
+    {
         var addedErrors = enableRetryCall.Arguments.FindArgument("errorNumbersToAdd")?.UnwrapConversionsAndAwaits();
         if (addedErrors is null || addedErrors.ConstantValue is { HasValue: true, Value: null })
         {

@@ -88,10 +88,14 @@ public sealed class ConflictingFailoverSettingsRuleTests
     [InlineData("Server=orders-listener;Database=orders;MultiSubnetFailover=True", false)]
     [InlineData("Server=orders-listener;Database=orders;MultiSubnetFailover=False", false)]
     [InlineData("Server=sql01;Database=listeners", false)]
-    public Task A_listener_needs_MultiSubnetFailover(string text, bool fires)
+    public async Task A_listener_needs_MultiSubnetFailover_if_that_is_off_by_default(string text, bool fires)
     {
-        var creation = $"new Microsoft.Data.SqlClient.SqlConnection(\"{text}\")";
-        return CreateRuleTest().VerifyAsync(CreateConnectionProgram(fires ? $"[|{creation}|]" : creation));
+        const string Switch =
+            """AppContext.SetSwitch("Switch.Microsoft.Data.SqlClient.EnableMultiSubnetFailoverByDefault", false);""";
+        var creation = CreateSqlClientSource(text);
+
+        await CreateRuleTest().VerifyAsync(CreateConnectionProgram(creation));
+        await CreateRuleTest().VerifyAsync(Switch + CreateConnectionProgram(fires ? $"[|{creation}|]" : creation));
     }
 
     [Fact]

@@ -106,9 +106,9 @@ public sealed class DatabaseWithoutRetryRuleTests
             );
 
     [Theory]
-    [InlineData("UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))")]
+    [InlineData("UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0, 10061 }))")]
     [InlineData(
-        "UseSqlServer(text, sql => { sql.CommandTimeout(30); sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), [4060, 0]); })"
+        "UseSqlServer(text, sql => { sql.CommandTimeout(30); sql.EnableRetryOnFailure(5, TimeSpan.FromSeconds(3), [4060, 0, 10061]); })"
     )]
     [InlineData("UseSqlServer(text, sql => sql.EnableRetryOnFailure(Options.Numbers))")]
     [InlineData("UseSqlServer(text, sql => sql.ExecutionStrategy(d => new SqlServerRetryingExecutionStrategy(d)))")]
@@ -130,7 +130,7 @@ public sealed class DatabaseWithoutRetryRuleTests
                         public static Action<SqlServerDbContextOptionsBuilder>? Given { get; set; }
                         public static int[] Numbers { get; set; } = [];
                         public static void Retrying(SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(Numbers);
-                        public static SqlServerDbContextOptionsBuilder WithDefaults(this SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 });
+                        public static SqlServerDbContextOptionsBuilder WithDefaults(this SqlServerDbContextOptionsBuilder sql) => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0, 10061 });
                     }
                     """
                 )
@@ -141,7 +141,7 @@ public sealed class DatabaseWithoutRetryRuleTests
         CreateRuleTest()
             .VerifyAsync(
                 CreateContextSource(
-                    "UseSqlServer(text, sql => sql.EnableRetryOnFailure())",
+                    "UseSqlServer(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 10061 }))",
                     "static class Host { static void UseWindowsService() { } public static void Run() => UseWindowsService(); }"
                 )
             );
@@ -149,7 +149,7 @@ public sealed class DatabaseWithoutRetryRuleTests
     [Theory]
     [InlineData("AddSqlServer<OrdersDb>(text)", "AddSqlServer<OrdersDb>")]
     [InlineData("AddNpgsql<OrdersDb>(text)", "AddNpgsql<OrdersDb>")]
-    [InlineData("AddSqlServer<OrdersDb>(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 }))", null)]
+    [InlineData("AddSqlServer<OrdersDb>(text, sql => sql.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0, 10061 }))", null)]
     public Task Shorthand_service_registrations_are_analyzed(string call, string? reported) =>
         CreateRuleTest()
             .VerifyAsync(
@@ -191,7 +191,7 @@ public sealed class DatabaseWithoutRetryRuleTests
         "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) { \n#if DEBUG\n o.UseSqlServer(\"Server=sql01\");\n#endif\n } }"
     )]
     [InlineData(
-        "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.UseSqlServer(Text(), s => s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0 })); static string Text() => \"\"; }"
+        "class Own : DbContext { protected override void OnConfiguring(DbContextOptionsBuilder o) => o.UseSqlServer(Text(), s => s.EnableRetryOnFailure(errorNumbersToAdd: new[] { 0, 10061 })); static string Text() => \"\"; }"
     )]
     public Task Tool_and_development_code_is_not_analyzed(string more) =>
         CreateRuleTest().VerifyAsync(CreateContextSource("UseAzureSql(text)", more));

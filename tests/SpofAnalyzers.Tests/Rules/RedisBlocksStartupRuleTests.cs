@@ -86,6 +86,7 @@ public sealed class RedisBlocksStartupRuleTests
     )]
     [InlineData("var redis = ConnectionMultiplexer.Connect(\"redis:6379\", o => o.AbortOnConnectFail = false);")]
     [InlineData("var redis = ConnectionMultiplexer.Connect(\"shop.redis.cache.windows.net:6380,ssl=true\");")]
+    [InlineData("var redis = ConnectionMultiplexer.Connect(\"shop-7.cloud.redis.io:14200\");")]
     [InlineData("var redis = ConnectionMultiplexer.Connect(\"shop.westeurope.redis.azure.net:10000\");")]
     [InlineData("var redis = ConnectionMultiplexer.Connect(\"localhost:6379\");")]
     [InlineData("var redis = ConnectionMultiplexer.Connect(builder.Configuration.GetConnectionString(\"Redis\")!);")]

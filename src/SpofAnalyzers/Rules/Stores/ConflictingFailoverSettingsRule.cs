@@ -85,7 +85,9 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
         var options =
             fact.Server == Server.PostgreSql
                 ? [.. fact.Options, .. context.GetOrCreate(c => new DatabaseUsageSummary(c, cancellationToken)).Options]
-                : fact.Options;
+            : fact.Server == Server.SqlServer && ClientVersionDefaults.HasMultiSubnetFailover(context, cancellationToken)
+                ? [.. fact.Options, ConnectionUse.MultiSubnetByDefaultOption]
+            : fact.Options;
         var use = ConnectionStringRuleEvaluator.CreateConnectionUse(
             ConnectionCheck.FailoverConflict,
             GetDriver(operation, fact),

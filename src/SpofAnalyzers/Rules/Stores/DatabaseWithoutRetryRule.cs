@@ -9,9 +9,6 @@ namespace SpofAnalyzers.Rules;
 /// </summary>
 internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 {
-    /// <summary>The diagnostic property that is set if the connection string is known, and names one host.</summary>
-    public const string SingleHostPropertyKey = "singleHost";
-
     /// <summary>The diagnostic property that is set if the connection string has a host list, whose errors EF Core does not retry.</summary>
     public const string HostListPropertyKey = "hostList";
 
@@ -19,6 +16,8 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
 
     private const string FixText =
         "Call 'EnableRetryOnFailure', or retry only the opening of the connection with Polly. The option rejects transactions, and can repeat a save.";
+
+    private const string OtherErrorsCaveat = "the other transient errors are retried";
 
     private const string HostListFixText =
         "Retry opening the connection with Polly. 'EnableRetryOnFailure' does not retry the error of a host list without a primary.";
@@ -174,6 +173,25 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         var finding = hasHostList
             ? CreateHostListFinding(call, contextName, server)
             : AnalyzeMissingRetry(call, contextName, server, strategyCalls!, context, cancellationToken);
+        if (
+            finding is null
+            && server.Driver?.UnretriedRefusalErrorNumber is { } refusal
+            && strategyCalls.TrueForAll(retry => LostConnectionRetries.Omits(retry!, refusal))
+            && UsesMultiSubnetFailover(connectionStrings, context, cancellationToken)
+        )
+        {
+            var problem = $"does not retry error {refusal} (connection refused with MultiSubnetFailover)";
+            finding = CreateFinding(
+                    call.GetNameLocation(),
+                    FixText,
+                    contextName ?? "The DbContext",
+                    problem,
+                    server.Product!,
+                    Action
+                )
+                .WithCaveat(OtherErrorsCaveat);
+        }
+
         var retries = strategyCalls.ConvertAll(retry => retry!.Syntax);
         if (finding is null && OptionalProtection.Find([call.Syntax], retries, context, cancellationToken) is { } optional)
         {
@@ -181,16 +199,26 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         }
 
         finding = finding?.WithAdditionalLocations([.. retries.Select(retry => retry.GetLocation())]);
-        if (connectionStrings.Count > 0 && !hasHostList)
-        {
-            finding = finding?.WithProperty(SingleHostPropertyKey, "true");
-        }
-
         var isMinor =
             DefaultAddressGuards.RunsOnlyIfUnset(call)
             || (connectionStrings is [var only] && IsTemplateOrLocalDatabase(only, address!, server));
         return isMinor ? finding?.WithCaveat("the database is local or a default") : finding;
     }
+
+    /// <summary>Returns true if one of the known connection strings turns the setting on, or leaves it on.</summary>
+    private static bool UsesMultiSubnetFailover(
+        List<string> connectionStrings,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        connectionStrings
+            .Select(ConnectionKeywords.Parse)
+            .DefaultIfEmpty()
+            .Any(keywords =>
+                keywords?.Has("multisubnetfailover") == true
+                    ? keywords.IsTrue("multisubnetfailover")
+                    : ClientVersionDefaults.HasMultiSubnetFailover(context, cancellationToken)
+            );
 
     /// <summary>
     /// Returns true for a project template's default database, and for a hard-coded server on the local machine.
@@ -243,8 +271,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
             retries.TrueForAll(retry => LostConnectionRetries.AreExcluded(retry, server))
             && !CompilationIdentifiers.Get(context).ContainsAny(WindowsHostingMethodNames, cancellationToken);
         return omitsLostConnection
-            ? Report($"does not retry error {errorNumber} (connection lost on Linux)")
-                .WithCaveat("the other transient errors are retried")
+            ? Report($"does not retry error {errorNumber} (connection lost on Linux)").WithCaveat(OtherErrorsCaveat)
             : null;
 
         RuleFinding Report(string problem) =>

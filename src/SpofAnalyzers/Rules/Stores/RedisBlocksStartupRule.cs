@@ -57,7 +57,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
             ConnectionDriver.Other,
             consequence,
             fact.Address.Key,
-            Options: [],
+            Options: ClientVersionDefaults.KnowsRedisCloud(context) ? [ConnectionUse.RedisCloudDefaultsOption] : [],
             ExemptHosts: [.. context.Options.AllowedHosts]
         );
         var finding = ConnectionStringRuleEvaluator

@@ -16,7 +16,7 @@ internal static class TariffSetup
             else
             {
                 options.UseSqlServer(configuration.GetConnectionString("Tariffs"), sqlServer =>
-                    sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0])
+                    sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0, 10061])
                 );
             }
         });

@@ -8,7 +8,7 @@ internal static class BillingSetup
     {
         var connection = builder.Configuration.GetConnectionString("Billing");
         builder.Services.AddDbContext<BillingContext>(options =>
-            options.UseSqlServer(connection, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0]))
+            options.UseSqlServer(connection, sqlServer => sqlServer.EnableRetryOnFailure(errorNumbersToAdd: [0, 10061]))
         );
         builder.Services.AddScoped<LeaseStore>();
         builder.Services.AddHostedService<InvoiceWorker>();
