@@ -9,7 +9,18 @@ public sealed class CarrierTable(IServiceScopeFactory scopes)
 {
     private readonly ConcurrentDictionary<string, Lazy<Task<Carrier?>>> _known = new();
 
-    public Task<Carrier?> FindAsync(string code) => _known.GetOrAdd(code, c => new Lazy<Task<Carrier?>>(() => AskAsync(c))).Value;
+    public async Task<Carrier?> FindAsync(string code)
+    {
+        try
+        {
+            return await _known.GetOrAdd(code, c => new Lazy<Task<Carrier?>>(() => AskAsync(c))).Value;
+        }
+        catch
+        {
+            _known.TryRemove(code, out _);
+            throw;
+        }
+    }
 
     private async Task<Carrier?> AskAsync(string code)
     {
