@@ -51,7 +51,8 @@ internal static class SeverityPolicy
         if (finding is { Rule.Subject: RuleSubject.Outcome, Level: FindingLevel.Warning })
         {
             var outcome =
-                finding.Properties.EndsProcess && mitigations.ServesRoutes(finding) == true
+                finding.Properties is { EndsProcess: true, EndsProcessOnTimeout: false }
+                && mitigations.ServesRoutes(finding) == true
                     ? new(FindingLevel.Error, ["one failed call ends a process that serves routes"])
                     : reported;
             return outcome.Limit(FindingLevel.Note, mitigations.Find(finding, use));

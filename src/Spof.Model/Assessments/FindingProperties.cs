@@ -62,6 +62,9 @@ public static class FindingProperties
         /// <summary>True if one failed call ends the process.</summary>
         public bool EndsProcess => properties.ContainsKey(FindingKeys.EndsProcess);
 
+        /// <summary>True if only a timeout ends the process, which a policy of its client may prevent.</summary>
+        public bool EndsProcessOnTimeout => properties.GetValueOrDefault(FindingKeys.EndsProcess) == "timeout";
+
         /// <summary>True in a console program or a library that no server loads. A build does not analyze that code.</summary>
         public bool IsOutsideServer => properties.ContainsKey(FindingKeys.IsOutsideServer);
 

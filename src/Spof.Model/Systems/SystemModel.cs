@@ -151,6 +151,13 @@ public sealed record SystemModel
             InputsNotRead = coverage.InputsNotRead - Math.Max(0, statementCount - 1),
         };
     }
+
+    /// <summary>Returns the IDs of the targets and variants that were not analyzed, the largest target first.</summary>
+    public string[] GetOtherTargetIds() =>
+        [
+            .. Targets.Where(t => t.Role != TargetRole.Analyzed).OrderByDescending(t => t.Components.Length).Select(t => t.Id),
+            .. Variants.Select(v => v.Id),
+        ];
 }
 
 /// <summary>Another deployment variant of the analyzed workloads.</summary>

@@ -243,7 +243,7 @@ public sealed class DoctorChecks
 
     private IEnumerable<SystemCheck> CheckOtherTargets()
     {
-        if (DisplayText.GetOtherTargetIds(_system) is [_, ..] ids)
+        if (_system.GetOtherTargetIds() is [_, ..] ids)
         {
             yield return new("other targets", CheckState.Ok, $"{Phrases.FormatList(ids)} (select with --target)");
         }

@@ -67,11 +67,7 @@ internal sealed class RiskDescriber(Assessment assessment)
         var isBelowServer = row?.Failure is not null && row.Failure == first?.Fingerprint && head!.Findings.Count == 1;
         var stated = finding with
         {
-            Statement = finding switch
-            {
-                { PartOf: not null, Rule.Use: RequiredUse.Startup, Consequence: { } cause } when head is not null => cause,
-                _ => finding.IsAboutFailure || finding.Consequence != first?.Consequence ? finding.Statement : finding.Problem,
-            },
+            Statement = finding.IsAboutFailure || finding.Consequence != first?.Consequence ? finding.Statement : finding.Problem,
             CallPath = isBelowServer && finding.CallPath?.EntryCount == CountDown(row!, first!) ? null : finding.CallPath,
         };
         var namesServer = finding is { Rule.Subject: RuleSubject.Client, Properties.IsDatabase: true } && !isBelowServer;

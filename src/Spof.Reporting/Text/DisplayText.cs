@@ -138,16 +138,6 @@ internal static class DisplayText
         return (Math.Floor((percent * scale) + 1e-6) / scale).ToString("0.####", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Returns the IDs of the targets and variants that were not analyzed, the largest target first.</summary>
-    public static string[] GetOtherTargetIds(SystemModel system) =>
-        [
-            .. system
-                .Targets.Where(t => t.Role != TargetRole.Analyzed)
-                .OrderByDescending(t => t.Components.Length)
-                .Select(t => t.Id),
-            .. system.Variants.Select(v => v.Id),
-        ];
-
     /// <summary>Returns the names of the services and stores that no entry point is known to depend on.</summary>
     public static string[] GetUnreachedNames(params DeploymentTarget[] targets) =>
         [

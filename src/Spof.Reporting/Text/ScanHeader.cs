@@ -43,7 +43,7 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
     /// <summary>Returns sentences about the targets and variants that were not analyzed.</summary>
     public IEnumerable<string> DescribeAlternatives()
     {
-        var others = DisplayText.GetOtherTargetIds(_system);
+        var others = _system.GetOtherTargetIds();
         if (others.Length > 0)
         {
             yield return Phrases.FormatToFit(screen.Width, 2, maxNames =>

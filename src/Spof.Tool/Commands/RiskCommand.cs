@@ -300,7 +300,10 @@ internal static class RiskCommand
             var assessment = await source.LoadCompleteAsync(parsed, request, scopeFile, stderr, cancellationToken);
 
             // Remove the entries from the bottom up, so that the line numbers of the remaining ones stay valid.
-            SettingRemark[] stale = [.. assessment.System.Remarks.Where(r => r.IsStale).OrderByDescending(r => r.At)];
+            var unmatched = await source
+                .CreateScope(parsed, request)
+                .FindStaleAcceptancesAsync(assessment.System, cancellationToken);
+            SettingRemark[] stale = [.. unmatched.OrderByDescending(r => r.At)];
             if (
                 stale.Length > 0
                 && assessment.System.Gaps.Any(gap => gap is { Subject: GapSubject.Packages, Kind: not GapKind.Note })

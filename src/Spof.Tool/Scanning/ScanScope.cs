@@ -54,6 +54,20 @@ internal sealed class ScanScope(ScanRequest request, string? narrowingOption)
         return null;
     }
 
+    /// <summary>Returns the remarks on acceptances that match nothing, also in the deployments that the scan did not analyze.</summary>
+    public async Task<List<SettingRemark>> FindStaleAcceptancesAsync(SystemModel system, CancellationToken cancellationToken)
+    {
+        var stale = system.Remarks.Where(remark => remark.IsStale).ToList();
+        foreach (var target in system.GetOtherTargetIds().TakeWhile(_ => stale.Count > 0))
+        {
+            var other = request with { Target = target, ShouldRestorePackages = false };
+            var remarks = (await ScanPipeline.RunAsync(other, null, cancellationToken)).System.Remarks;
+            stale.RemoveAll(remark => !remarks.Any(same => same.IsStale && same.At == remark.At));
+        }
+
+        return stale;
+    }
+
     /// <summary>Returns why a scan may lack findings that another checkout has, and the remedy; null if it is complete.</summary>
     public string? FindMissingInput(Assessment assessment)
     {

@@ -37,8 +37,7 @@ internal sealed class AnchorAnalysis(FactContext context, CancellationToken canc
         var location = loop.Syntax.GetFirstToken().GetLocation();
         foreach (var (call, local) in _search.Find(loop, function, end => LeavesLoop(end, loop)))
         {
-            var ends =
-                local.Kind == FailureEndKind.Escapes ? [.. FollowOutward(local, function)] : new List<FailureEnd> { local };
+            List<FailureEnd> ends = local.Kind == FailureEndKind.Escapes ? [.. FollowOutward(local, function)] : [local];
             if (ends.Find(end => end.EndsProcess || ExitsOnPurpose(end)) is { } last)
             {
                 yield return new(LastingOutcome.ProcessEnds, location, loop.GetContainingTypeName(), call, last)
@@ -111,13 +110,15 @@ internal sealed class AnchorAnalysis(FactContext context, CancellationToken canc
                 .Select(found => AtCall(found.Call, found.End with { Kind = FailureEndKind.Cached, Place = monitor }));
         }
 
-        return FunctionKinds.IsExecuteAsync(method)
-                ? from found in FindEscaping(body)
-                from end in _tracer.TraceFromExit(found.End.Failure, body)
-                where end.EndsProcess
-                select AtCall(found.Call, end)
-            : method.IsAsync ? FindInCallback(body, body)
-            : [];
+        if (!FunctionKinds.IsExecuteAsync(method))
+        {
+            return method.IsAsync ? FindInCallback(body, body) : [];
+        }
+
+        return from found in FindEscaping(body)
+            from end in _tracer.TraceFromExit(found.End.Failure, body)
+            where end.EndsProcess
+            select AtCall(found.Call, end);
     }
 
     private IEnumerable<(IOperation Call, FailureEnd End)> FindEscaping(IOperation body) =>

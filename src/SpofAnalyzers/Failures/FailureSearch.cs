@@ -1,8 +1,7 @@
 namespace SpofAnalyzers.Failures;
 
 /// <summary>
-/// Finds the remote calls below some code, and follows their exceptions outward. One instance serves one query, and binds at most
-/// <see cref="FlowLimits.MaxBodies"/> methods.
+/// Finds the remote calls below some code, and follows their exceptions outward. One instance serves one query.
 /// </summary>
 /// <remarks>It does not enter service loops and <c>async void</c> methods, which are searched on their own.</remarks>
 internal sealed class FailureSearch(FactContext context, CancellationToken cancellationToken)
@@ -10,6 +9,7 @@ internal sealed class FailureSearch(FactContext context, CancellationToken cance
     private readonly RemoteCalls _remoteCalls = new(context, cancellationToken);
     private readonly ServiceLoops _loops = new(context, cancellationToken);
     private readonly FailureTracer _tracer = new(context, cancellationToken);
+    private readonly FlowWalk _walk = FlowWalk.CreateAcrossMethods();
     private readonly Dictionary<IOperation, List<RemoteFailure>> _failuresByBody = [];
 
     /// <summary>Returns the ends of the failures in some code, and the call in that code from which each came.</summary>
@@ -78,13 +78,12 @@ internal sealed class FailureSearch(FactContext context, CancellationToken cance
     }
 
     /// <summary>Returns one failure for each kind of exception that leaves a function.</summary>
-    private List<RemoteFailure> FindEscaping(IOperation function)
-    {
-        if (_failuresByBody.TryGetValue(function, out var known) || _failuresByBody.Count >= FlowLimits.MaxBodies)
-        {
-            return known ?? [];
-        }
+    private List<RemoteFailure> FindEscaping(IOperation function) =>
+        _failuresByBody.TryGetValue(function, out var known) ? known : _walk.Follow(() => SearchCallee(function), []);
 
+    private List<RemoteFailure> SearchCallee(IOperation function)
+    {
+        // A recursive call adds no failure.
         _failuresByBody[function] = [];
         var failures = Find(function, function, end => end.Kind == FailureEndKind.Escapes).Select(found => found.End.Failure);
         return _failuresByBody[function] = [

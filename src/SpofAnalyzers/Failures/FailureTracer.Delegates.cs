@@ -38,14 +38,15 @@ internal sealed partial class FailureTracer
             return null;
         }
 
-        var entered = state with { HelperCalls = state.HelperCalls.Push(call), Depth = state.Depth + 1 };
+        var entered = state with { HelperCalls = state.HelperCalls.Push(call) };
         var uses = Callees
             .Get(context)
             .FindBody(call.TargetMethod, cancellationToken)
             .Descendants()
             .OfType<IParameterReferenceOperation>()
-            .Where(use => use.Parameter.Name == argument.Parameter?.Name && state.Depth < FlowLimits.MaxDepth);
-        return uses.SelectMany(use => follow(entered, use)).DefaultIfEmpty(new(FailureEndKind.Unknown, state.Failure));
+            .Where(use => use.Parameter.Name == argument.Parameter?.Name);
+        return uses.SelectMany(use => state.Follow(() => follow(entered, use)))
+            .DefaultIfEmpty(new(FailureEndKind.Unknown, state.Failure));
     }
 
     private IEnumerable<FailureEnd> FollowLibraryCallback(TraceState state, IInvocationOperation call, ITypeSymbol? delegateType)

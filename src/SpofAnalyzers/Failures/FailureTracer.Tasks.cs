@@ -126,6 +126,8 @@ internal sealed partial class FailureTracer
     private IEnumerable<FailureEnd> FollowLocal(TraceState state, ILocalSymbol local, IOperation write)
     {
         var reads = ValueFlow.FindReads(local, write).Where(read => read.Syntax.SpanStart >= write.Syntax.Span.End).ToList();
-        return reads.Count == 0 ? state.End(FailureEndKind.Dropped) : reads.SelectMany(read => FollowTask(state, read));
+        return reads.Count == 0
+            ? state.End(FailureEndKind.Dropped)
+            : reads.SelectMany(read => state.Follow(() => FollowTask(state, read)));
     }
 }

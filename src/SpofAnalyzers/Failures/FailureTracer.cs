@@ -5,20 +5,16 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
 {
     /// <summary>Returns the ends of a failure. It has several if a method has several callers, or a task several readers.</summary>
     /// <param name="failure">The failure at its current site.</param>
-    /// <param name="boundary">The function at which the trace stops; null to follow all callers.</param>
-    public IEnumerable<FailureEnd> Trace(RemoteFailure failure, IOperation? boundary) =>
-        Run(new(failure, boundary, ImmutableStack<IOperation>.Empty), AtSite);
+    /// <param name="boundary">The function at which the trace stops.</param>
+    public IEnumerable<FailureEnd> Trace(RemoteFailure failure, IOperation boundary) => AtSite(new(failure, boundary));
 
     /// <summary>Returns the ends of a failure that has left a function.</summary>
     public IEnumerable<FailureEnd> TraceFromExit(RemoteFailure failure, IOperation function) =>
-        Run(new(failure, Boundary: null, ImmutableStack<IOperation>.Empty), state => Leave(state, function));
+        Leave(new(failure, Boundary: null), function);
 
     /// <summary>Returns the ends of a failure whose faulted task is the value of an expression.</summary>
     public IEnumerable<FailureEnd> TraceFromTask(RemoteFailure failure, IOperation task) =>
-        Run(new(failure.MoveTo(task), Boundary: null, ImmutableStack<IOperation>.Empty), state => FollowTask(state, task));
-
-    private static IEnumerable<FailureEnd> Run(TraceState state, Func<TraceState, IEnumerable<FailureEnd>> step) =>
-        step(state).Take(FlowLimits.MaxBodies);
+        FollowTask(new(failure.MoveTo(task), Boundary: null), task);
 
     private IEnumerable<FailureEnd> AtSite(TraceState state) =>
         state.Failure.Site switch
@@ -36,9 +32,9 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
     )
     {
         cancellationToken.ThrowIfCancellationRequested();
-        return state.Failure.Path.Contains(site) || state.Depth >= FlowLimits.MaxDepth
+        return state.Failure.Path.Contains(site)
             ? state.End(FailureEndKind.Unknown)
-            : (step ?? AtSite)(state with { Failure = state.Failure.MoveTo(site), Depth = state.Depth + 1 });
+            : state.Follow(() => (step ?? AtSite)(state with { Failure = state.Failure.MoveTo(site) }));
     }
 
     /// <summary>Applies the handlers of one function.</summary>
@@ -125,11 +121,17 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
             .Any(name => name.Parent is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Ignore" });
 
     /// <param name="Failure">The failure at its current site.</param>
-    /// <param name="Boundary">The function at which the trace stops, or null.</param>
-    /// <param name="HelperCalls">The calls of the methods that the trace has entered with a delegate or a task.</param>
-    private sealed record TraceState(RemoteFailure Failure, IOperation? Boundary, ImmutableStack<IOperation> HelperCalls)
+    /// <param name="Boundary">The function at which the trace stops, or null to follow all callers.</param>
+    private sealed record TraceState(RemoteFailure Failure, IOperation? Boundary)
     {
-        public int Depth { get; init; }
+        private readonly FlowWalk _walk = new();
+
+        /// <summary>The calls of the methods that the trace has entered with a delegate or a task.</summary>
+        public ImmutableStack<IOperation> HelperCalls { get; init; } = ImmutableStack<IOperation>.Empty;
+
+        /// <summary>Takes one step. Its end is unknown if the trace has reached a limit.</summary>
+        public IEnumerable<FailureEnd> Follow(Func<IEnumerable<FailureEnd>> step) =>
+            _walk.Follow(() => step().ToList(), End(FailureEndKind.Unknown));
 
         public TraceState With(IReadOnlyList<string> exceptions) =>
             this with

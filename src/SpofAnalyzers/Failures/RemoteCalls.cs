@@ -5,6 +5,8 @@ namespace SpofAnalyzers.Failures;
 /// <summary>Recognizes the library calls that throw while their server is unavailable.</summary>
 internal sealed class RemoteCalls(FactContext context, CancellationToken cancellationToken)
 {
+    private const string DbExceptionName = "System.Data.Common.DbException";
+
     /// <summary>The methods that add a handler which times out before <c>HttpClient</c>, with another exception.</summary>
     private static readonly string[] TimeoutHandlerNames =
     [
@@ -20,7 +22,7 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
     {
         if (site is IInvocationOperation call && HttpClientMethods.IsRequestCall(call, context))
         {
-            var refused = Create([CallFailureMode.HttpClientErrors.Exceptions[0]]);
+            var refused = Create(CallFailureMode.Http.Exceptions);
             return CompilationIdentifiers.Get(context).ContainsAny(TimeoutHandlerNames, cancellationToken)
                 ? [refused]
                 : [refused, Create([RemoteFailure.TimeoutException]) with { IsTimeout = true }];
@@ -33,13 +35,27 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
 
         if (IsGrpcCall(method))
         {
-            return [Create(["Grpc.Core.RpcException"])];
+            return [Create(CallFailureMode.Grpc.Exceptions)];
         }
 
         var receiver = (site as IInvocationOperation)?.GetReceiver() ?? (site as IMethodReferenceOperation)?.Instance;
-        return method.DeclaringSyntaxReferences.IsEmpty && IsServerCall(method, receiver?.UnwrapConversions())
-            ? [Create(CallFailureMode.GetForServerCall(site, context).Exceptions)]
-            : [];
+        receiver = receiver?.UnwrapConversions();
+        if (!method.DeclaringSyntaxReferences.IsEmpty || !IsServerCall(method, receiver))
+        {
+            return [];
+        }
+
+        var exceptions = CallFailureMode.GetForServerCall(site, context).Exceptions;
+        return
+        [
+            Create(
+                IsDatabaseCall(method, receiver)
+                    ? [.. exceptions.Where(IsOfProvider).DefaultIfEmpty(DbExceptionName)]
+                    : exceptions
+            ),
+        ];
+
+        bool IsOfProvider(string exception) => context.IsOrInherits(context.GetTypeByMetadataName(exception), DbExceptionName);
 
         RemoteFailure Create(IReadOnlyList<string> exceptions) => new(method, exceptions, [site]);
     }

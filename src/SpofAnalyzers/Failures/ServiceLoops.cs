@@ -70,27 +70,24 @@ internal sealed class ServiceLoops(FactContext context, CancellationToken cancel
     }
 
     /// <summary>
-    /// Returns true for a loop that leaves after a success, or when no work is left. If it also waits between its rounds, only
-    /// a call that precedes the exit makes it a loop of attempts.
+    /// Returns true for a loop that leaves after a success, or when no work is left. In a loop that waits for its next round,
+    /// an exit in a branch is taken for a shutdown.
     /// </summary>
-    private static bool EndsWhenDone(ILoopOperation loop, bool waits)
+    private static bool EndsWhenDone(ILoopOperation loop, bool waitsForWork)
     {
-        var exits =
-            from exit in FindExits(loop.Body, loop)
-            let outer = exit.GetAncestors().TakeWhile(ancestor => ancestor != loop).ToList()
-            where !outer.OfType<ICatchClauseOperation>().Any()
-            select outer.OfType<IConditionalOperation>().Select(choice => choice.Condition).ToList();
-        return exits.Any(conditions =>
-            conditions.Count == 0
-            || !(
-                waits
-                || conditions.Exists(condition => IsShutdownTest(condition) || WaitsForWork(condition))
-                || IsTestedAgainstShutdown(loop)
-            )
-        );
-    }
+        var waits = waitsForWork || (!loop.IsInfiniteLoop() && loop.HasDelay());
+        return FindExits(loop.Body, loop)
+            .Select(exit => exit.GetAncestors().TakeWhile(outer => outer != loop))
+            .Any(ancestors => !ancestors.Any(IsExceptional));
 
-    private static bool IsTestedAgainstShutdown(ILoopOperation loop) => !loop.IsInfiniteLoop() && loop.HasDelay();
+        bool IsExceptional(IOperation outer) =>
+            outer switch
+            {
+                IConditionalOperation { Condition: var test } => waits || IsShutdownTest(test) || WaitsForWork(test),
+                ISwitchOperation => waits,
+                _ => outer is ICatchClauseOperation,
+            };
+    }
 
     /// <summary>Returns true for a condition that consists of cancellation tests and flags of the object.</summary>
     private static bool IsShutdownTest(IOperation condition) =>

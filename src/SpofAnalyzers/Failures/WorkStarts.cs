@@ -2,15 +2,17 @@ using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Failures;
 
-/// <summary>Determines whether background work starts only once in the life of a process.</summary>
+/// <summary>Determines whether background work starts only once in the life of a process. One instance serves one query.</summary>
 internal sealed class WorkStarts(FactContext context, CancellationToken cancellationToken)
 {
-    /// <summary>Returns true if only the start of the program leads to a loop, and the process outlives it.</summary>
-    public bool IsStartedOnce(ILoopOperation loop) => IsReachedOnce(loop, depth: 0);
+    private readonly FlowWalk _walk = FlowWalk.CreateAcrossMethods();
 
-    private bool IsReachedOnce(IOperation site, int depth)
+    /// <summary>Returns true if only the start of the program leads to some code, and the process outlives it.</summary>
+    public bool IsStartedOnce(IOperation site) => _walk.Follow(() => IsReachedOnce(site), unknown: false);
+
+    private bool IsReachedOnce(IOperation site)
     {
-        if (depth > FlowLimits.MaxDepth || IsRepeatedInFunction(site) || FunctionKinds.IsFollowedByExit(site))
+        if (IsRepeatedInFunction(site) || FunctionKinds.IsFollowedByExit(site))
         {
             return false;
         }
@@ -18,14 +20,14 @@ internal sealed class WorkStarts(FactContext context, CancellationToken cancella
         var function = site.GetEnclosingFunction();
         return FunctionKinds.GetSymbol(function) switch
         {
-            _ when function is IAnonymousFunctionOperation => IsInvokedOnce(function, depth),
+            _ when function is IAnonymousFunctionOperation => IsInvokedOnce(function),
             IMethodSymbol { Name: "<Main>$" or "Main", IsStatic: true } => IsFollowedByHostRun(site),
             IMethodSymbol method when IsCalledByHost(method) => !CallsItself(function, method),
             IMethodSymbol { MethodKind: not (MethodKind.Constructor or MethodKind.StaticConstructor) } method => MemberUses
                 .Get(context)
                 .Find(method, cancellationToken)
                 is [_, ..] uses
-                && uses.All(use => use is IMethodReferenceOperation ? IsInvokedOnce(use, depth) : IsReachedOnce(use, depth + 1)),
+                && uses.All(use => use is IMethodReferenceOperation ? IsInvokedOnce(use) : IsStartedOnce(use)),
             { } member => member.IsStatic
                 || CodePhase.IsHostedService(member.ContainingType)
                 || ObjectLifetimes.Get(context).IsSingleton(member.ContainingType, cancellationToken),
@@ -39,22 +41,18 @@ internal sealed class WorkStarts(FactContext context, CancellationToken cancella
             .TakeWhile(outer => outer is not (IAnonymousFunctionOperation or ILocalFunctionOperation))
             .Any(outer => outer is ICatchClauseOperation or IWhileLoopOperation || ServiceLoops.MayBeServiceLoop(outer.Syntax));
 
-    private bool IsInvokedOnce(IOperation callback, int depth)
+    private bool IsInvokedOnce(IOperation callback)
     {
         var receiver = (callback.Parent?.GetParentSkippingConversions() as IArgumentOperation)?.Parent;
         return receiver is not null
             && Callees.GetTargets(receiver).FirstOrDefault() switch
             {
                 { ContainingType.Name: "Task" or "TaskFactory", Name: not "ContinueWith" }
-                or { ContainingType.Name: "Thread" or "ThreadPool" or "Parallel" or "Enumerable" } => IsReachedOnce(
-                    receiver,
-                    depth + 1
-                ),
+                or { ContainingType.Name: "Thread" or "ThreadPool" or "Parallel" or "Enumerable" } => IsStartedOnce(receiver),
                 { ContainingType.Name: nameof(CancellationToken) } => receiver
                     .Descendants()
                     .Any(token => token is IPropertyReferenceOperation { Property.Name: "ApplicationStarted" }),
-                { DeclaringSyntaxReferences.IsEmpty: false } helper => RunsCallbackOnce(helper)
-                    && IsReachedOnce(receiver, depth + 1),
+                { DeclaringSyntaxReferences.IsEmpty: false } helper => RunsCallbackOnce(helper) && IsStartedOnce(receiver),
                 _ => ServiceRegistrations.IsSingleton(receiver),
             };
     }
@@ -78,18 +76,11 @@ internal sealed class WorkStarts(FactContext context, CancellationToken cancella
             );
 
     private static bool IsCalledByHost(IMethodSymbol method) =>
-        FunctionKinds.IsExecuteAsync(method)
-        || (
-            Callers
-                .GetDispatchTargets(method)
-                .Any(target =>
-                    target
-                        is {
-                            Name: "StartAsync" or "StartingAsync" or "StartedAsync",
-                            ContainingType.Name: "IHostedService" or "IHostedLifecycleService"
-                        }
-                )
-        );
+        FunctionKinds.IsExecuteAsync(method) || Callers.GetDispatchTargets(method).Any(IsStartOfHostedService);
+
+    private static bool IsStartOfHostedService(ISymbol method) =>
+        method.Name is "StartAsync" or "StartingAsync" or "StartedAsync"
+        && method.ContainingType.Name is "IHostedService" or "IHostedLifecycleService";
 
     /// <summary>Without a host that runs afterwards, the process ends with its loop.</summary>
     private static bool IsFollowedByHostRun(IOperation site) =>

@@ -12,9 +12,12 @@ internal sealed class CallFailureMode
     /// <summary>The full names of the exceptions that the call may throw.</summary>
     public IReadOnlyList<string> Exceptions { get; }
 
+    public static CallFailureMode Http { get; } = new("System.Net.Http.HttpRequestException");
+
+    public static CallFailureMode Grpc { get; } = new("Grpc.Core.RpcException");
+
     /// <summary>The exceptions of an HTTP, Refit or gRPC client that has no resilience pipeline.</summary>
-    public static CallFailureMode HttpClientErrors { get; } =
-        new("System.Net.Http.HttpRequestException", "Refit.ApiException", "Grpc.Core.RpcException");
+    public static CallFailureMode HttpClientErrors { get; } = new([.. Http.Exceptions, "Refit.ApiException", .. Grpc.Exceptions]);
 
     /// <summary>
     /// The exception in which Refit wraps any failure. Measured with 16.4.0; version 9.0 throws the original exception.

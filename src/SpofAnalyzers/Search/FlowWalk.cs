@@ -15,6 +15,9 @@ internal sealed class FlowWalk(int maxDepth = FlowLimits.MaxDepth, int maxSteps 
     /// <summary>Creates a walk into a method and the helper methods that it calls.</summary>
     public static FlowWalk CreateForCalls() => new(FlowLimits.MaxHelperDepth + 1);
 
+    /// <summary>Creates a walk with a lower limit, because each of its steps may bind another method.</summary>
+    public static FlowWalk CreateAcrossMethods() => new(maxSteps: FlowLimits.MaxBodies);
+
     /// <summary>Evaluates one nested step. Returns <paramref name="unknown"/> instead if the walk has reached a limit.</summary>
     public T Follow<T>(Func<T> step, T unknown)
     {

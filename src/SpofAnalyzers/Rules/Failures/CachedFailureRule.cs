@@ -22,6 +22,9 @@ internal sealed class CachedFailureRule() : FailureRule(Rule, LastingOutcome.Fai
         "Lazy<T> and IOptionsMonitor<T> rethrow the same exception on every use, and a faulted task stays faulted."
     );
 
+    /// <summary>A finding is at a member, where no statement runs.</summary>
+    public override RuleTraits Traits { get; } = new(RuleSubject.Outcome);
+
     protected override RuleFinding Describe(TracedFailure failure, FactContext context, CancellationToken cancellationToken) =>
         CreateFinding(
             failure.Location,

@@ -33,7 +33,7 @@ internal sealed class WorkerStopsHostRule() : FailureRule(Rule, LastingOutcome.P
                 : $"{(failure.IsInLoop ? "leaves the loop and " : "")}stops the host";
         var (fix, place) = failure.IsInLoop ? (GetLoopFix(failure), "inside the loop") : (CallbackFix, "there");
         return CreateFinding(failure.Location, fix, failure.Cause, failure.RemoteMethod, failure.Owner, effect, place)
-            .WithProperty(FindingKeys.EndsProcess, "true")
+            .WithProperty(FindingKeys.EndsProcess, failure.Cause)
             .WithCaveat(
                 "the call is in no service loop, so it may run only at the start",
                 failure is { IsInLoop: false, End.Kind: FailureEndKind.StopsHost }

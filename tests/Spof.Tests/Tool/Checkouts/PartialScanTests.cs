@@ -75,6 +75,25 @@ public sealed class PartialScanTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_acceptance_that_only_another_environment_needs_is_kept()
+    {
+        _shop.Write("deploy/kustomization.yaml", "resources: [app.yaml]");
+        _shop.Write("overlays/staging/kustomization.yaml", "resources: [../../deploy]");
+        _shop.Write("overlays/production/kustomization.yaml", "resources: [../../deploy]\nreplicas: [{ name: web, count: 3 }]");
+        _shop.Write(
+            ".spof/risks.yml",
+            $"- {{ rule: SPOF7001, node: web, owner: team, reason: later, until: {DateTime.UtcNow.AddDays(9):yyyy-MM-dd} }}\n"
+        );
+        Assert.Contains("No acceptance is stale", await RunAsync("risk prune"), StringComparison.Ordinal);
+
+        _shop.Write(
+            "overlays/staging/kustomization.yaml",
+            File.ReadAllText(_shop.GetPath("overlays/production/kustomization.yaml"))
+        );
+        Assert.Contains("removed", await RunAsync("risk prune"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_scan_of_another_target_changes_no_stored_file()
     {
         _shop.Write("compose.yaml", "services: { shop: { image: shop, ports: ['80:80'] } }");

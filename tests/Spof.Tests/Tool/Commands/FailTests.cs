@@ -318,6 +318,7 @@ public sealed class FailTests : IDisposable
             """
             nodes:
               - { match: "k8s:shop/Deployment/web", domains: { zone: [a, b] }, capacity: { max: 100, load: 120 } }
+              - { match: "k8s:shop/StatefulSet/orders-db", domains: { zone: [b] } }
             """
         );
 

@@ -33,6 +33,19 @@ public sealed class LastingFailureTests
     }
 
     [Fact]
+    public async Task A_loop_that_only_a_timeout_ends_is_a_warning()
+    {
+        var poller = Poller.Replace(
+            "await http.GetAsync(settings[\"Secret:Url\"], stop);",
+            "try { await http.GetAsync(\"a\", stop); } catch (HttpRequestException) { }",
+            StringComparison.Ordinal
+        );
+        var system = new SmallSystem().AddProgram("desk", Registration, """app.MapGet("/", () => 1);""", poller);
+
+        Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF5009"))?.Level);
+    }
+
+    [Fact]
     public async Task The_backing_field_of_a_property_keeps_a_failure()
     {
         var system = new SmallSystem().AddProgram(

@@ -70,7 +70,7 @@ static class Probe
     }
 }
 
-//# SPOF2014 | Tried three times at the start, never again after it
+//# SPOF2014 SPOF3016 | Tried three times at the start, never again after it
 var builder = Host.CreateApplicationBuilder(args);
 builder.Services.AddSingleton<Bus>();
 builder.Build().Run();

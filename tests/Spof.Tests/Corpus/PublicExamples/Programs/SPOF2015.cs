@@ -161,7 +161,7 @@ static class Topology
     }
 }
 
-//# none | A worker polls a durable dead-letter queue
+//# SPOF5009 | A worker polls a durable dead-letter queue
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton(await new ConnectionFactory { Uri = new Uri(builder.Configuration["Broker"]!) }.CreateConnectionAsync());
 builder.Services.AddHostedService<Rejected>();

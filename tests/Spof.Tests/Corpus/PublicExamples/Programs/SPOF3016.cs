@@ -58,7 +58,7 @@ class Post
     private async Task<IConnection> Dial() => await new ConnectionFactory().CreateConnectionAsync();
 }
 
-//# SPOF3016 | now none | A pool of channels that connects on another thread
+//# SPOF3016 | A pool of channels that connects on another thread
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddSingleton<Post>();
 builder.Build().Run();
