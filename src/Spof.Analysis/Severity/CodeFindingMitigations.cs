@@ -42,8 +42,9 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             return true;
         }
 
-        // Middleware, a proxy and a library can serve requests without a route in the code.
-        return entries.Contains(EntryKind.Health) && !entries.Contains(EntryKind.Other) ? false : null;
+        // In a web project, middleware, a proxy and a library can serve requests without a route in the code.
+        var isWorker = uses.GetPrograms(finding).Select(program => program.Kind).Distinct().ToList() is [ProjectKind.Worker];
+        return isWorker || (entries.Contains(EntryKind.Health) && !entries.Contains(EntryKind.Other)) ? false : null;
     }
 
     /// <summary>A hard-coded host matters if a server or worker calls it without a fallback.</summary>

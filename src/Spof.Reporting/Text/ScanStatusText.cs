@@ -18,7 +18,7 @@ internal sealed class ScanStatusText(Assessment assessment, TerminalStyle screen
             .. assessment.System.Remarks.OrderByDescending(remark => remark.IsError).Select(r => $"{r.At}: {r.Text}"),
         ];
         var gaps = _header.DescribeGaps();
-        var isInconclusive = QualityGate.IsInconclusive(assessment);
+        var isInconclusive = QualityGate.IsInconclusive(assessment) || assessment.Basis == AssessmentBasis.Inconclusive;
         if (remarks is [var remark, .. var otherRemarks] && !(isInconclusive && gaps.Length > 0))
         {
             return [remark, DescribeNextSteps(firstRisk, DescribeOmitted(otherRemarks.Length, gaps.Length))];

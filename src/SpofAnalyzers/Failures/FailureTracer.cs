@@ -78,7 +78,7 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
     private IEnumerable<FailureEnd> Leave(TraceState state, IOperation function)
     {
         var symbol = FunctionKinds.GetSymbol(function);
-        if (symbol is IMethodSymbol { IsAsync: true, ReturnsVoid: true } method)
+        if (symbol is IMethodSymbol { IsAsync: true, ReturnsVoid: true } method && FunctionKinds.IsBound(function))
         {
             return FunctionKinds.HasSynchronizationContext(method, context)
                 ? state.End(FailureEndKind.Unknown)

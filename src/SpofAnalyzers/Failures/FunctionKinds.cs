@@ -14,6 +14,11 @@ internal static class FunctionKinds
             _ => function.SemanticModel?.GetDeclaredSymbol(function.Syntax),
         };
 
+    /// <summary>Returns false for a lambda that is passed to a call which does not bind. The compiler only guesses its signature.</summary>
+    public static bool IsBound(IOperation function) =>
+        function is not IAnonymousFunctionOperation
+        || function.Parent is IDelegateCreationOperation { Type.TypeKind: TypeKind.Delegate, Parent: not IInvalidOperation };
+
     public static bool IsExecuteAsync(IMethodSymbol method) =>
         method is { Name: "ExecuteAsync", IsOverride: true, Parameters: [{ Type.Name: nameof(CancellationToken) }] }
         && method

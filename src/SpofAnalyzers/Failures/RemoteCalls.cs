@@ -7,6 +7,9 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
 {
     private const string DbExceptionName = "System.Data.Common.DbException";
 
+    /// <summary>Clients end a broken connection without an exception.</summary>
+    private static readonly string[] TeardownVerbs = ["Close", "Disconnect", "Dispose"];
+
     /// <summary>The methods that add a handler which times out before <c>HttpClient</c>, with another exception.</summary>
     private static readonly string[] TimeoutHandlerNames =
     [
@@ -137,7 +140,7 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
                 && !vendor.LocalMethods.Contains(method.Name),
             { Server: { } server, Exceptions: [_, ..], Namespaces: [var root, ..] } => receiver.IsInNamespace(root)
                 && CallProtection.IsTask(method.ReturnType)
-                && method.Name is not ("DisposeAsync" or "CloseAsync")
+                && !MethodNameVerbs.StartsWithWord(method.Name, TeardownVerbs)
                 && !library.LocalMembers.Concat(library.BuilderMembers).Contains(method.Name)
                 && context.Options.Models.GetClientTypeNames(server, receiver.Name).Contains(receiver.Name),
             _ => false,

@@ -5,6 +5,9 @@ internal sealed class TaskIntrinsics : IIntrinsic
 {
     private const string FactoryMember = "Factory";
 
+    /// <summary>The token whose callbacks run once the host has started.</summary>
+    private static readonly Value StartedToken = new MarkerValue(nameof(StartedToken));
+
     public static bool IsAwaited(SyntaxNode syntax) =>
         syntax.Parent
             is AwaitExpressionSyntax
@@ -56,6 +59,8 @@ internal sealed class TaskIntrinsics : IIntrinsic
             (CallKind.Get, "Value" or "Task") when call.Receiver is Instance { Type.Name: "Lazy" or "AsyncLazy" } lazy =>
                 ReadLazy(lazy, scope),
             (CallKind.Method, "OnCompleted") when owner == "HttpResponse" => RunInBackground(call, CallMode.Background, scope),
+            (CallKind.Get, "ApplicationStarted") => StartedToken,
+            (CallKind.Method, "Register") when call.Receiver == StartedToken => RunInBackground(call, CallMode.Background, scope),
             (CallKind.Construction, "Timer" or "Thread")
             or (CallKind.Method, "QueueUserWorkItem" or "UnsafeQueueUserWorkItem" or "CreateTimer") => RunInBackground(
                 call,

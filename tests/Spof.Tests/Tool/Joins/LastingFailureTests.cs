@@ -46,6 +46,32 @@ public sealed class LastingFailureTests
     }
 
     [Fact]
+    public async Task A_callback_of_the_started_host_runs()
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "",
+            """app.MapGet("/", () => 1); app.Lifetime.ApplicationStarted.Register(() => _ = Feed.PollAsync());""",
+            """static class Feed { public static async Task PollAsync() { while (true) await new HttpClient().GetAsync("http://feed"); } }"""
+        );
+
+        Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF5010"))?.Level);
+    }
+
+    [Fact]
+    public async Task A_lambda_of_a_library_that_is_missing_is_not_taken_for_async_void()
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "",
+            """app.MapGet("/", (Sender sender) => sender.SendAsync());""",
+            """class Sender(Acme.Pipeline pipeline) { public async Task SendAsync() => await pipeline.Execute(async () => { await new HttpClient().GetAsync("http://feed"); }); }"""
+        );
+
+        Assert.Null(await system.GetFindingAsync("SPOF5009"));
+    }
+
+    [Fact]
     public async Task The_backing_field_of_a_property_keeps_a_failure()
     {
         var system = new SmallSystem().AddProgram(
