@@ -344,9 +344,14 @@ internal sealed class ExceptionFlow(CallGraph graph, Func<RemoteDependency, Call
 
             // A timer that a singleton starts keeps running after the singleton is created.
             var outlivesCreation = effect == Outage.Crashed && edge.MaxStrength == CallDependencyStrength.Start;
-            if (edge.MaxStrength < outage.MaxStrength && !outlivesCreation)
+
+            // The start does not wait for background work, nor fail with a call whose failure is handled.
+            var sparesStart =
+                edge.MaxStrength == CallDependencyStrength.Start && (effect == Outage.Abandoned || effect == Outage.Handled);
+            var limit = sparesStart ? CallDependencyStrength.Soft : edge.MaxStrength;
+            if (limit < outage.MaxStrength && !outlivesCreation)
             {
-                outage = outage with { MaxStrength = edge.MaxStrength };
+                outage = outage with { MaxStrength = limit };
                 path = path with { Reason = edge.Reason };
             }
 

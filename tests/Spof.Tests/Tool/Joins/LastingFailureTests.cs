@@ -71,6 +71,29 @@ public sealed class LastingFailureTests
         Assert.Null(await system.GetFindingAsync("SPOF5009"));
     }
 
+    [Theory]
+    [InlineData("_ = Task.Run(ReadAsync);", false)]
+    [InlineData("try { ReadAsync().Wait(); } catch { }", false)]
+    [InlineData("ReadAsync().Wait();", true)]
+    public async Task A_constructor_blocks_the_start_only_if_it_fails_with_its_call(string constructor, bool blocksStart)
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddSingleton<Forecasts>(); builder.Services.AddHostedService<Planner>();",
+            """app.MapGet("/", () => 1);""",
+            $$"""
+            class Planner(Forecasts forecasts) : BackgroundService { protected override Task ExecuteAsync(CancellationToken stop) => Task.CompletedTask; }
+            class Forecasts
+            {
+                public Forecasts() { {{constructor}} }
+                async Task ReadAsync() => await new HttpClient().GetStringAsync("https://api.openweathermap.org/weather");
+            }
+            """
+        );
+
+        Assert.Equal(blocksStart, (await system.ScanAsync()).Findings.Any(finding => finding.Modes is [OperationMode.Start]));
+    }
+
     [Fact]
     public async Task The_backing_field_of_a_property_keeps_a_failure()
     {
