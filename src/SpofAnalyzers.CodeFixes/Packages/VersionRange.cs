@@ -21,7 +21,9 @@ internal sealed record VersionRange(string Text)
     {
         var parts = text.Split('+')[0].Split('-');
         var numbers = (parts[0].Replace("*", Latest) + ".0.0").Split('.').Take(3);
-        return Version.TryParse($"{string.Join(".", numbers)}.{(parts.Length > 1 ? 0 : 1)}", out var version) ? version : null;
+        var isPrerelease = parts.Length > 1;
+        var revision = isPrerelease ? 0 : 1;
+        return Version.TryParse($"{string.Join(".", numbers)}.{revision}", out var version) ? version : null;
     }
 
     /// <summary>Returns true if <see cref="Lowest"/> and another version are known, and the first is earlier.</summary>

@@ -7,7 +7,7 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
 {
     private const string DbExceptionName = "System.Data.Common.DbException";
 
-    /// <summary>Clients end a broken connection without an exception.</summary>
+    /// <summary>A call that ends a connection is not known to throw if that connection is already broken.</summary>
     private static readonly string[] TeardownVerbs = ["Close", "Disconnect", "Dispose"];
 
     /// <summary>The methods that add a handler which times out before <c>HttpClient</c>, with another exception.</summary>
