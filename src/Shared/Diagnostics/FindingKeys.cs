@@ -32,6 +32,8 @@ internal static class FindingKeys
     public const string IsMinorWithReplicas = "isMinorWithReplicas";
     public const string UsesDefaultKeys = "defaultKeys";
     public const string EndsProcess = "endsProcess";
+    public const string NeedsTimeout = "needsTimeout";
+    public const string MissedException = "missedException";
     public const string OnlyReads = "readsOnly";
     public const string Tier = "tier";
     public const string Instances = "instances";

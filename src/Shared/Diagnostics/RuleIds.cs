@@ -54,6 +54,7 @@ internal static class RuleIds
     public const string RemoteLivenessCheck = "SPOF5003";
     public const string WorkerStopsHost = "SPOF5009";
     public const string BackgroundWorkEnds = "SPOF5010";
+    public const string LostWork = "SPOF5011";
 
     public const string SingleCloudInstance = "SPOF6001";
     public const string SingleCloudZone = "SPOF6002";

@@ -8,7 +8,11 @@ internal sealed class AnchorAnalysis(FactContext context, CancellationToken canc
 
     /// <summary>Returns the outcome of a refused connection, or else of a timeout; null if the program recovers or that is unknown.</summary>
     public TracedFailure? Analyze(SyntaxNode anchor) =>
-        FindAll(anchor).OrderBy(failure => failure.End.Failure.IsTimeout).ThenBy(failure => failure.Outcome).FirstOrDefault();
+        FindAll(anchor)
+            .OrderBy(failure => failure.End.Failure.IsTimeout)
+            .ThenBy(failure => failure.End.Failure.IsPresumed)
+            .ThenBy(failure => failure.Outcome)
+            .FirstOrDefault();
 
     private IEnumerable<TracedFailure> FindAll(SyntaxNode anchor)
     {
@@ -20,6 +24,7 @@ internal sealed class AnchorAnalysis(FactContext context, CancellationToken canc
 
         return SourceOperations.Get(context).GetOperation(anchor, cancellationToken) switch
         {
+            ICatchClauseOperation handler => new SwallowedWork(context, cancellationToken).Find(handler),
             ILoopOperation loop => new ServiceLoops(context, cancellationToken).IsOutermost(loop) ? FindInLoop(loop) : [],
             IAnonymousFunctionOperation { Symbol.ReturnsVoid: true } lambda => FindInCallback(lambda, lambda.GetRootOperation()),
             (IMethodBodyOperation or ILocalFunctionOperation) and var body => FindInMethod(body),

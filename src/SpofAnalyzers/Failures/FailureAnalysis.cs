@@ -12,7 +12,7 @@ internal sealed class FailureAnalysis
 
     public static FailureAnalysis Get(FactContext context) => context.GetOrCreate(c => new FailureAnalysis(c));
 
-    /// <summary>Returns at most one outcome for each loop, callback and member of a file.</summary>
+    /// <summary>Returns at most one outcome for each loop, callback, member, handler and consumer of a file.</summary>
     public IReadOnlyList<TracedFailure> AnalyzeFile(SyntaxTree tree, CancellationToken cancellationToken) =>
         _failuresByFile.GetOrAdd(tree, _ =>
             [
@@ -20,6 +20,7 @@ internal sealed class FailureAnalysis
                     .Find(tree, cancellationToken)
                     .Select(anchor => new AnchorAnalysis(_context, cancellationToken).Analyze(anchor))
                     .OfType<TracedFailure>()
+                    .Concat(new AcknowledgedMessages(_context, cancellationToken).FindLost(tree))
                     .GroupBy(failure => failure.Location, (_, same) => same.First()),
             ]
         );

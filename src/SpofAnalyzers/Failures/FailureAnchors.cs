@@ -3,7 +3,7 @@ namespace SpofAnalyzers.Failures;
 /// <summary>Finds the syntax at which one failed call can outlast an outage. The search binds nothing.</summary>
 internal static class FailureAnchors
 {
-    /// <summary>Returns loops, <c>async void</c> functions, thread starts, members that hold tasks, and setup of options.</summary>
+    /// <summary>Returns loops, <c>async void</c> functions, thread starts, members that hold tasks, setup of options, and handlers that only log.</summary>
     public static IEnumerable<SyntaxNode> Find(SyntaxTree tree, CancellationToken cancellationToken)
     {
         CodeAccessLog.Current?.AddSearch(tree, CodeSearchKind.FailureAnchor);
@@ -14,6 +14,7 @@ internal static class FailureAnchors
         node switch
         {
             StatementSyntax when ServiceLoops.MayBeServiceLoop(node) => true,
+            CatchClauseSyntax handler => SwallowedWork.MayHideOnlyEffect(handler),
             MethodDeclarationSyntax method => IsAsyncVoid(method.Modifiers, method.ReturnType)
                 || (method.Identifier.ValueText == "ExecuteAsync" && method.Modifiers.Any(SyntaxKind.OverrideKeyword))
                 || (

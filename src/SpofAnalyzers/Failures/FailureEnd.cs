@@ -45,5 +45,8 @@ internal sealed record FailureEnd(FailureEndKind Kind, RemoteFailure Failure)
     /// <summary>The catch clauses that have run, innermost first.</summary>
     public IReadOnlyList<ICatchClauseOperation> Handlers { get; init; } = [];
 
+    /// <summary>True if a handler catches the exception, and its function then returns an error.</summary>
+    public bool IsReported { get; init; }
+
     public bool EndsProcess => Kind is FailureEndKind.StopsHost or FailureEndKind.Crashes;
 }

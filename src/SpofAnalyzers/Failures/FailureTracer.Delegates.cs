@@ -5,6 +5,9 @@ namespace SpofAnalyzers.Failures;
 /// <summary>Follows a lambda or method group that fails to the code that invokes it.</summary>
 internal sealed partial class FailureTracer
 {
+    /// <summary>With the default delay of Polly, 2 s, these retries end after ten seconds.</summary>
+    private const int MaxShortRetries = 5;
+
     private IEnumerable<FailureEnd> FollowDelegate(TraceState state, IOperation callback) =>
         callback.Parent switch
         {
@@ -74,14 +77,14 @@ internal sealed partial class FailureTracer
         };
     }
 
-    /// <summary>Returns true for a Polly policy that is known to have no fallback, and a limit on its retries.</summary>
+    /// <summary>Returns true for a Polly policy that is known to have no fallback, and too few retries to bridge a short outage.</summary>
     private bool PassesOnLastFailure(IInvocationOperation call) =>
         call.TargetMethod.Name is "Execute" or "ExecuteAsync"
         && call.TargetMethod.ContainingType.IsInNamespace("Polly")
         && call.GetReceiver() is { } policy
         && PolicyReader.Read(policy, context, cancellationToken)
             is { HasFallback: false }
-                and ({ HasRetry: false } or { Retries: < int.MaxValue });
+                and ({ HasRetry: false } or { Retries: <= MaxShortRetries });
 
     /// <summary>With <c>PublicationOnly</c>, a lazy value keeps a faulted task, but not an exception.</summary>
     private static bool KeepsExceptions(IObjectCreationOperation creation) =>

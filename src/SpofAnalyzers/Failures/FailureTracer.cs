@@ -45,7 +45,10 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
     {
         var call = state.Failure.Site;
         var statements = LocalExceptionFlow.GetTryStatements(thrower).ToList();
-        if (statements.Count > 0 && !statements.SequenceEqual(LocalExceptionFlow.GetTryStatements(call)))
+        if (
+            (statements.Count > 0 && !statements.SequenceEqual(LocalExceptionFlow.GetTryStatements(call)))
+            || (state.Failure.IsPresumed && statements.SelectMany(statement => statement.Catches).Any(MayNameExceptionOfSdk))
+        )
         {
             return state.End(FailureEndKind.Unknown);
         }
@@ -69,10 +72,28 @@ internal sealed partial class FailureTracer(FactContext context, CancellationTok
                 new(result.IsRepeated ? FailureEndKind.Repeated : FailureEndKind.Caught, state.Failure)
                 {
                     Handlers = result.Handlers,
+                    IsReported = result.Outcome == CallOutcome.Rethrows,
                 },
             ],
         };
     }
+
+    /// <summary>Returns false for a handler that distinguishes only cancellation from other exceptions.</summary>
+    private static bool MayNameExceptionOfSdk(ICatchClauseOperation handler) =>
+        handler
+            .Filter.DescendantsAndSelf()
+            .Select(test => (test as IIsTypeOperation)?.TypeOperand ?? (test as IPatternOperation)?.NarrowedType)
+            .Append(handler.ExceptionType)
+            .Any(type =>
+                type?.Name
+                    is not (
+                        null
+                        or nameof(Object)
+                        or nameof(Exception)
+                        or nameof(OperationCanceledException)
+                        or nameof(TaskCanceledException)
+                    )
+            );
 
     /// <summary>Continues after a function has thrown, or has returned a faulted task.</summary>
     private IEnumerable<FailureEnd> Leave(TraceState state, IOperation function)

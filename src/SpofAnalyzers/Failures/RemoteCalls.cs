@@ -1,77 +1,118 @@
 using SpofAnalyzers.Resilience;
+using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.Failures;
 
 /// <summary>Recognizes the library calls that throw while their server is unavailable.</summary>
 internal sealed class RemoteCalls(FactContext context, CancellationToken cancellationToken)
 {
-    private const string DbExceptionName = "System.Data.Common.DbException";
-
-    /// <summary>A call that ends a connection is not known to throw if that connection is already broken.</summary>
-    private static readonly string[] TeardownVerbs = ["Close", "Disconnect", "Dispose"];
-
-    /// <summary>The methods that add a handler which times out before <c>HttpClient</c>, with another exception.</summary>
-    private static readonly string[] TimeoutHandlerNames =
-    [
-        "AddServiceDefaults",
-        "AddStandardHedgingHandler",
-        "AddStandardResilienceHandler",
-    ];
+    private readonly DatabaseCalls _databaseCalls = new(context);
 
     /// <summary>Returns the failures of a call, a refused connection first. The result is empty for a local call.</summary>
     /// <param name="site">An invocation or a method group.</param>
-    /// <param name="method">The method that runs, which can implement or override the one that the site names.</param>
-    public IEnumerable<RemoteFailure> GetFailures(IOperation site, IMethodSymbol method)
+    /// <param name="method">
+    /// The method that runs, which can implement or override the one that the site names. Null if the call does not bind.
+    /// </param>
+    public IEnumerable<RemoteFailure> GetFailures(IOperation site, IMethodSymbol? method)
     {
         if (site is IInvocationOperation call && HttpClientMethods.IsRequestCall(call, context))
         {
-            var refused = Create(CallFailureMode.Http.Exceptions);
-            return CompilationIdentifiers.Get(context).ContainsAny(TimeoutHandlerNames, cancellationToken)
-                ? [refused]
-                : [refused, Create([RemoteFailure.TimeoutException]) with { IsTimeout = true }];
+            return GetHttpFailures(call);
         }
 
-        if (IsRefitRequest(method))
+        var failure = (method is null ? FindUnboundCommand(site) : FindKnownFailure(site, method)) ?? FindPresumedFailure(site);
+        return failure is null ? [] : [failure];
+    }
+
+    private IEnumerable<RemoteFailure> GetHttpFailures(IInvocationOperation call)
+    {
+        var refused = new RemoteFailure(call.TargetMethod.Name, CallFailureMode.Http.Exceptions, [call])
         {
-            return [Create(CallFailureMode.GetForRefit(context, cancellationToken).Exceptions)];
+            IsWrite = HttpClientMethods.MayUseUnsafeHttpMethod(call, context, cancellationToken),
+        };
+        return CompilationIdentifiers.Get(context).ContainsAny(ResilienceNames.TimeoutHandlers, cancellationToken)
+            ? [refused]
+            : [refused, refused with { Exceptions = [RemoteFailure.TimeoutException], IsTimeout = true }];
+    }
+
+    private RemoteFailure? FindKnownFailure(IOperation site, IMethodSymbol method)
+    {
+        if (FindRefitVerb(method) is { } verb)
+        {
+            return Create(CallFailureMode.GetForRefit(context, cancellationToken).Exceptions, verb.Name != "GetAttribute");
         }
 
         if (IsGrpcCall(method))
         {
-            return [Create(CallFailureMode.Grpc.Exceptions)];
+            return Create(CallFailureMode.Grpc.Exceptions, StoreWrites.IsWriteMethod(method.Name));
         }
 
         var receiver = (site as IInvocationOperation)?.GetReceiver() ?? (site as IMethodReferenceOperation)?.Instance;
         receiver = receiver?.UnwrapConversions();
-        if (!method.DeclaringSyntaxReferences.IsEmpty || !IsServerCall(method, receiver))
+        if (!method.DeclaringSyntaxReferences.IsEmpty || _databaseCalls.IsEmbedded(receiver?.Type))
         {
-            return [];
+            return null;
         }
 
-        var exceptions = CallFailureMode.GetForServerCall(site, context).Exceptions;
-        return
-        [
-            Create(
-                IsDatabaseCall(method, receiver)
-                    ? [.. exceptions.Where(IsOfProvider).DefaultIfEmpty(DbExceptionName)]
-                    : exceptions
-            ),
-        ];
+        if (_databaseCalls.IsCommand(method, receiver))
+        {
+            return _databaseCalls.AreAllEmbedded()
+                ? null
+                : Create(_databaseCalls.GetExceptions(site), DatabaseCalls.IsWrite(site, method.Name));
+        }
 
-        bool IsOfProvider(string exception) => context.IsOrInherits(context.GetTypeByMetadataName(exception), DbExceptionName);
+        if (FindConnectedServer(method) is { } server)
+        {
+            return server == Server.Database && _databaseCalls.AreAllEmbedded() ? null : CreateForModel(isWrite: false);
+        }
 
-        RemoteFailure Create(IReadOnlyList<string> exceptions) => new(method, exceptions, [site]);
+        if (receiver?.Type?.Name == DistributedCaches.InterfaceName)
+        {
+            return DistributedCaches.FindRegistrations(context, cancellationToken).Any() ? CreateForModel(isWrite: false) : null;
+        }
+
+        var library = receiver?.Type is { } type
+            ? context.Options.Models.Libraries.FirstOrDefault(model => IsCallOf(model, method, type))
+            : null;
+        var keepsData = library?.Server?.Kind is not (null or ServerKind.Cache or ServerKind.Service);
+        return library is null ? null : CreateForModel(keepsData && StoreWrites.IsWriteMethod(method.Name));
+
+        RemoteFailure CreateForModel(bool isWrite) => Create(CallFailureMode.GetForServerCall(site, context).Exceptions, isWrite);
+
+        RemoteFailure Create(IReadOnlyList<string> exceptions, bool isWrite) =>
+            new(method.Name, exceptions, [site]) { IsWrite = isWrite };
     }
 
-    /// <summary>A method that returns an <c>ApiResponse</c> reports a failure in that object.</summary>
-    private static bool IsRefitRequest(IMethodSymbol method) =>
-        method is { IsAbstract: true, ReturnType: INamedTypeSymbol result }
-        && method
-            .GetAttributes()
-            .Any(attribute =>
-                attribute.AttributeClass is { BaseType.Name: "HttpMethodAttribute" } type && type.IsInNamespace("Refit")
+    private RemoteFailure? FindUnboundCommand(IOperation site) =>
+        site.Syntax is InvocationExpressionSyntax call
+        && SyntaxNameIndex.GetSimpleName(call) is { } name
+        && _databaseCalls.IsUnboundCommand(name, SdkCalls.GetReceiverTypes(site))
+        && !_databaseCalls.AreAllEmbedded()
+            ? new(name, _databaseCalls.GetExceptions(site), [site]) { IsWrite = DatabaseCalls.IsWrite(site, name) }
+            : null;
+
+    /// <summary>Most SDKs pass on the exception of their <c>HttpClient</c>, or wrap it in one of their own.</summary>
+    private RemoteFailure? FindPresumedFailure(IOperation site) =>
+        SdkCalls.FindClient(site, context.Options.Models) is null
+            ? null
+            : new(
+                SyntaxNameIndex.GetSimpleName((InvocationExpressionSyntax)site.Syntax)!,
+                CallFailureMode.Http.Exceptions,
+                [site]
             )
-        && !result.TypeArguments.Any(argument => argument.IsInNamespace("Refit"));
+            {
+                IsPresumed = true,
+            };
+
+    /// <summary>A method that returns an <c>ApiResponse</c> reports a failure in that object.</summary>
+    private static INamedTypeSymbol? FindRefitVerb(IMethodSymbol method) =>
+        method is { IsAbstract: true, ReturnType: INamedTypeSymbol result }
+        && !result.TypeArguments.Any(argument => argument.IsInNamespace("Refit"))
+            ? method
+                .GetAttributes()
+                .Select(attribute => attribute.AttributeClass)
+                .FirstOrDefault(type => type is { BaseType.Name: "HttpMethodAttribute" } && type.IsInNamespace("Refit"))
+            : null;
 
     /// <summary>A streaming call fails when its stream is read.</summary>
     private bool IsGrpcCall(IMethodSymbol method) =>
@@ -81,80 +122,31 @@ internal sealed class RemoteCalls(FactContext context, CancellationToken cancell
                 && !method.ReturnType.Name.EndsWith("StreamingCall", StringComparison.Ordinal)
                 && context.IsOrInherits(method.ContainingType, "Grpc.Core.ClientBase");
 
-    private bool IsServerCall(IMethodSymbol method, IOperation? receiver)
-    {
-        if (receiver?.Type.IsInNamespace("Microsoft.Data.Sqlite") == true)
-        {
-            return false;
-        }
-
-        var connect = context
+    private Server? FindConnectedServer(IMethodSymbol method) =>
+        context
             .Options.Models.ConnectCalls[method.Name]
-            .FirstOrDefault(call => context.IsOrInherits(method.ContainingType, call.Type));
-        if (connect?.Server is { } server)
-        {
-            return server != Server.Database || !UsesOnlyLocalDatabases();
-        }
+            .FirstOrDefault(call => context.IsOrInherits(method.ContainingType, call.Type))
+            ?.Server;
 
-        return IsDatabaseCall(method, receiver) ? !UsesOnlyLocalDatabases() : IsModeledCall(method, receiver?.Type);
-    }
-
-    private bool IsDatabaseCall(IMethodSymbol method, IOperation? receiver)
-    {
-        var owner = method.ContainingType;
-        var executes = method.Name.StartsWith("Execute", StringComparison.Ordinal);
-        return owner.Name switch
-        {
-            "DbContext" or "DbSet" => IsContextCall(),
-            "Queryable" or "Enumerable" => IsContextCall() && IsQueryOfContext(receiver),
-            "EntityFrameworkQueryableExtensions" or "RelationalQueryableExtensions" or "RelationalDatabaseFacadeExtensions" =>
-                executes || CallProtection.IsTask(method.ReturnType),
-            "SqlMapper" => executes || method.Name.StartsWith("Query", StringComparison.Ordinal),
-            _ => executes && context.IsOrInherits(owner, "System.Data.IDbCommand"),
-        };
-
-        bool IsContextCall() => context.Options.Models.GetDbContextCalls(owner.Name).Contains(owner.Name, method.Name);
-    }
-
-    private static bool IsQueryOfContext(IOperation? query) =>
-        query?.UnwrapConversions() switch
-        {
-            { Type.Name: "DbSet" } => true,
-            IInvocationOperation step => IsQueryOfContext(step.GetReceiver()),
-            _ => false,
-        };
-
-    private bool IsModeledCall(IMethodSymbol method, ITypeSymbol? receiver) =>
-        receiver?.Name == DistributedCaches.InterfaceName
-            ? DistributedCaches.FindRegistrations(context, cancellationToken).Any()
-            : receiver is not null && context.Options.Models.Libraries.Any(library => IsCallOf(library, method, receiver));
-
-    /// <summary>Methods that poll for work or only queue a message are left out, because they wait until the server is back.</summary>
+    /// <summary>Methods that wait for work or only queue a message are left out, because they outlast an outage.</summary>
     private bool IsCallOf(Library library, IMethodSymbol method, ITypeSymbol receiver) =>
         library switch
         {
             { RemoteCalls: { } calls } => calls.Contains(receiver.Name, method.Name)
-                && !calls.ReceiveMethodNames.Concat(library.QueuingMethods).Contains(method.Name)
-                && library.MatchesPackage(method.ContainingAssembly?.Name ?? ""),
+                && !calls.ReceiveMethodNames.Except(library.PollingMethods).Concat(library.QueuingMethods).Contains(method.Name)
+                && !MethodNameVerbs.IsTeardownMethod(method.Name)
+                && (
+                    library.Packages is []
+                        ? receiver.IsInNamespace("System")
+                        : library.MatchesPackage(method.ContainingAssembly?.Name ?? "")
+                ),
             { Vendor: { } vendor, Namespaces: [_, ..] } => vendor.IsRemoteCall(method, library)
                 && !vendor.LocalMethods.Contains(method.Name),
             { Server: { } server, Exceptions: [_, ..], Namespaces: [var root, ..] } => receiver.IsInNamespace(root)
-                && CallProtection.IsTask(method.ReturnType)
-                && !MethodNameVerbs.StartsWithWord(method.Name, TeardownVerbs)
+                && (CallProtection.IsTask(method.ReturnType) || library.Messages.Any(message => message.Method == method.Name))
+                && !MethodNameVerbs.IsTeardownMethod(method.Name)
                 && !library.LocalMembers.Concat(library.BuilderMembers).Contains(method.Name)
                 && context.Options.Models.GetClientTypeNames(server, receiver.Name).Contains(receiver.Name),
             _ => false,
         };
-
-    /// <summary>Returns true if the program references SQLite or the in-memory provider, and the driver of no database server.</summary>
-    private bool UsesOnlyLocalDatabases() =>
-        context.ReferencedAssemblies.Overlaps([
-            "Microsoft.Data.Sqlite",
-            "System.Data.SQLite",
-            "Microsoft.EntityFrameworkCore.InMemory",
-        ])
-        && !context.Options.Models.Libraries.Any(library =>
-            library is { Server.Kind: ServerKind.Database, Exceptions: [_, ..] }
-            && context.ReferencedAssemblies.Any(library.MatchesPackage)
-        );
 }

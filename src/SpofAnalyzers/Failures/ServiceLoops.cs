@@ -41,6 +41,17 @@ internal sealed class ServiceLoops(FactContext context, CancellationToken cancel
                 || (operation is IBranchOperation branch && SymbolEqualityComparer.Default.Equals(branch.Target, loop.ExitLabel))
             );
 
+    /// <summary>Returns true if the condition or sequence of a loop waits for a timer or for work.</summary>
+    public static bool WaitsInHead(ILoopOperation loop) => GetHead(loop) is { } head && WaitsForWork(head);
+
+    private static IOperation? GetHead(ILoopOperation loop) =>
+        loop switch
+        {
+            IWhileLoopOperation conditional => conditional.Condition,
+            IForLoopOperation counted => counted.Condition,
+            _ => (loop as IForEachLoopOperation)?.Collection,
+        };
+
     private static bool MayBeOpenEnded(ExpressionSyntax condition) =>
         !condition.DescendantNodesAndSelf(node => node is BinaryExpressionSyntax).Any(IsComparisonOfOrder);
 
@@ -58,12 +69,7 @@ internal sealed class ServiceLoops(FactContext context, CancellationToken cancel
             return false;
         }
 
-        var head = loop switch
-        {
-            IWhileLoopOperation conditional => conditional.Condition,
-            IForLoopOperation counted => counted.Condition,
-            _ => (loop as IForEachLoopOperation)?.Collection,
-        };
+        var head = GetHead(loop);
         var waits = head is not null && (WaitsForWork(head) || (loop is IForEachLoopOperation && IsEndlessSequence(head)));
         return (waits || loop.IsInfiniteLoop() || (head is not null && loop is not IForEachLoopOperation && IsShutdownTest(head)))
             && !EndsWhenDone(loop, waits);
@@ -77,8 +83,10 @@ internal sealed class ServiceLoops(FactContext context, CancellationToken cancel
     {
         var waits = waitsForWork || (!loop.IsInfiniteLoop() && loop.HasDelay());
         return FindExits(loop.Body, loop)
-            .Select(exit => exit.GetAncestors().TakeWhile(outer => outer != loop))
-            .Any(ancestors => !ancestors.Any(IsExceptional));
+            .Any(exit => ReturnsResult(exit) || !exit.GetAncestors().TakeWhile(outer => outer != loop).Any(IsExceptional));
+
+        static bool ReturnsResult(IOperation exit) =>
+            exit is IReturnOperation { ReturnedValue: { ConstantValue.HasValue: false, Type.Name: not nameof(Task) } };
 
         bool IsExceptional(IOperation outer) =>
             outer switch

@@ -11,6 +11,22 @@ internal enum LastingOutcome
 
     /// <summary>Each later use throws the same exception.</summary>
     FailureIsKept,
+
+    /// <summary>A message or request has been acknowledged, and its work was not done.</summary>
+    WorkIsLost,
+}
+
+/// <summary>Specifies how work is acknowledged although it is not done.</summary>
+internal enum Acknowledgment
+{
+    /// <summary>The consumer or its library acknowledges the message first.</summary>
+    BeforeWork,
+
+    /// <summary>The consumer acknowledges the message after its work has failed.</summary>
+    AfterFailure,
+
+    /// <summary>The route answers with success after its work has failed.</summary>
+    Response,
 }
 
 /// <summary>Records the outcome of a failed remote call. Rules read this record.</summary>
@@ -24,8 +40,11 @@ internal sealed record TracedFailure(LastingOutcome Outcome, Location Location, 
     /// <summary>True if the location is a service loop that the failure leaves.</summary>
     public bool IsInLoop { get; init; }
 
+    /// <summary>How the work of <see cref="LastingOutcome.WorkIsLost"/> is acknowledged.</summary>
+    public Acknowledgment Acknowledgment { get; init; }
+
     /// <summary>The name of the remote method.</summary>
-    public string RemoteMethod => End.Failure.Method!.Name;
+    public string RemoteMethod => End.Failure.Method;
 
     /// <summary>"timeout" or "failure".</summary>
     public string Cause => End.Failure.IsTimeout ? "timeout" : "failure";

@@ -16,6 +16,10 @@ internal static class ResilienceNames
         "circuit",
     ];
 
+    /// <summary>The methods that add a handler which times out before <c>HttpClient</c>, with another exception.</summary>
+    public static string[] TimeoutHandlers { get; } =
+    ["AddServiceDefaults", "AddStandardHedgingHandler", "AddStandardResilienceHandler"];
+
     public static bool SuggestsResilience(string name) => Array.Exists(ResilienceWordStems, name.ToLowerInvariant().Contains);
 
     /// <summary>Returns true for names such as <c>AddServiceDefaults</c> and <c>AddContosoServiceDefaults</c>.</summary>

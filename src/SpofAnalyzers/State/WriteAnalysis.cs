@@ -101,7 +101,7 @@ internal sealed class WriteAnalysis(
             .Any(step =>
                 step switch
                 {
-                    IInvocationOperation write => Rules.StoreWrites.IsPersistenceCall(write),
+                    IInvocationOperation write => StoreWrites.IsPersistenceCall(write),
                     _ => step
                         is IInvalidOperation
                         {

@@ -11,6 +11,7 @@ internal static class FailureProgram
     public const string ProcessEnds = "SPOF5009";
     public const string WorkEnds = "SPOF5010";
     public const string FailureIsKept = "SPOF3016";
+    public const string WorkIsLost = "SPOF5011";
 
     /// <summary>Returns the warnings about lasting failures. <c>Feed.ReadAsync</c> sends an HTTP request.</summary>
     public static async Task<List<Diagnostic>> AnalyzeAsync(string types, string setup = "")
@@ -33,7 +34,7 @@ internal static class FailureProgram
         return
         [
             .. diagnostics.Where(d =>
-                d is { Id: ProcessEnds or WorkEnds or FailureIsKept, Severity: DiagnosticSeverity.Warning }
+                d is { Id: ProcessEnds or WorkEnds or FailureIsKept or WorkIsLost, Severity: DiagnosticSeverity.Warning }
             ),
         ];
     }

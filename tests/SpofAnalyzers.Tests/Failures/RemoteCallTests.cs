@@ -22,6 +22,9 @@ public sealed class RemoteCallTests
     [InlineData(ProcessEnds, "StackExchange.Redis.IDatabase redis", "await redis.StringGetAsync(\"a\");")]
     [InlineData(ProcessEnds, "RabbitMQ.Client.IChannel channel", "await channel.QueuePurgeAsync(\"a\");")]
     [InlineData(Recovers, "RabbitMQ.Client.IChannel channel", "await channel.DisposeAsync();")]
+    [InlineData(ProcessEnds, "System.Net.Mail.SmtpClient mail", "await mail.SendMailAsync(new(), end);")]
+    [InlineData(ProcessEnds, "System.Net.WebSockets.ClientWebSocket feed", "await feed.ReceiveAsync(new Memory<byte>(), end);")]
+    [InlineData(Recovers, "Confluent.Kafka.IConsumer<string, string> consumer", "consumer.Consume(end);")]
     public async Task A_call_of_a_library_fails_if_it_needs_a_server(string outcome, string client, string round) =>
         Assert.Equal(outcome, await FindOutcomeAsync(CreateWorker($"while (true) {{ {round} }}", parameters: client)));
 

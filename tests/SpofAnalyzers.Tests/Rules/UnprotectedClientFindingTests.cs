@@ -110,7 +110,7 @@ public sealed class UnprotectedClientFindingTests
 
         var message = Assert.Single(Rule.Analyze(Program)).FormatMessage();
 
-        Assert.Contains("The catch around Find misses ApiRequestException.", message, StringComparison.Ordinal);
+        Assert.StartsWith("The catch around 'Find' misses ApiRequestException.", message, StringComparison.Ordinal);
         Assert.Empty(Rule.Analyze(Program.Replace("HttpRequestException", "Refit.ApiRequestException")));
     }
 

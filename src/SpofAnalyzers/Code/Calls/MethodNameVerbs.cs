@@ -56,6 +56,10 @@ internal static class MethodNameVerbs
     /// <summary>Returns true if the name suggests that the method removes a message from a queue.</summary>
     public static bool IsReceiveMethod(string method) => StartsWithWord(method, ReceiveVerbs);
 
+    /// <summary>Returns true if the name suggests that the method ends a connection.</summary>
+    public static bool IsTeardownMethod(string method) =>
+        StartsWithWord(method, ["Close", "Disconnect", "Dispose", "Stop", "TryDisconnect"]);
+
     /// <summary>Returns true if a PascalCase name starts with one of the words, as a whole word.</summary>
     public static bool StartsWithWord(string method, string[] words) =>
         Array.Exists(words, w =>

@@ -271,25 +271,6 @@ internal sealed partial class BodyInterpreter
         }
     }
 
-    /// <summary>Returns true for a status, or for a flag or text that a condition tests, which other code can see.</summary>
-    private bool IsVisibleStatus(EvaluatedCall access, Value value)
-    {
-        if (access is not { DeclaringType.IsSource: true, Receiver: { } owner })
-        {
-            return false;
-        }
-
-        var isOtherObject = owner.IsUnknown || !owner.Equals(_context.This);
-        var isPrivate = !isOtherObject && access.Member?.DeclaredAccessibility == Accessibility.Private;
-        return value switch
-        {
-            EnumMember or Constant { Content: int and >= 400 and < 600 } when isOtherObject => true,
-            EnumMember or Constant { Content: bool or string } or TextValue or ErrorValue or ThrownException => !isPrivate
-                && _graph.Program.IsTested(access.Name),
-            _ => false,
-        };
-    }
-
     private Value WriteMember(IOperation target, EvaluatedCall access, Value value)
     {
         RecordStoredTask(value);
@@ -303,9 +284,9 @@ internal sealed partial class BodyInterpreter
         {
             ApplyAbort(new AbortedResult(new ErrorValue(IsCausedByOutage: false)));
         }
-        else if (_hasFailed && !isInitializer && IsHandlingOutage(_state, _block) && IsVisibleStatus(access, value))
+        else if (_hasFailed && !isInitializer && IsHandlingOutage(_state, _block))
         {
-            _scenario!.HiddenFailureReason = "its handler sets a status, which may mark the work as failed";
+            RecordWriteInHandler(target, access, value);
         }
 
         var call = access with

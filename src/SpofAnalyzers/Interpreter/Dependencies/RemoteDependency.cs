@@ -39,6 +39,9 @@ internal sealed record RemoteDependency(string Id, Server Server, Location Creat
     /// <summary>True if the code creates no client for the dependency, so that it is known only from how it is used.</summary>
     public bool IsInferred { get; init; }
 
+    /// <summary>True if only the class of a client in a missing package suggests it. Only startup reports such a dependency.</summary>
+    public bool IsPresumed { get; init; }
+
     /// <summary>The cloud region that the code specifies for a client without an address; otherwise null.</summary>
     public string? Region { get; init; }
 

@@ -56,6 +56,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
         "BadGateway",
         "ServiceUnavailable",
         "GatewayTimeout",
+        "NotServing",
         "Unhealthy",
     ];
 
@@ -120,8 +121,17 @@ internal sealed class ResultIntrinsics : IIntrinsic
             return new ErrorValue(isCausedByOutage);
         }
 
-        return null;
+        return MayConvertReplyToError(call) ? Union.Create(new ErrorValue(IsCausedByOutage: true), Value.Unknown) : null;
     }
+
+    /// <summary>Returns true if the reply of a handler gets an unknown status, or a missing package makes the response from it.</summary>
+    private static bool MayConvertReplyToError(EvaluatedCall call) =>
+        call.ArgumentValues.Append(call.Receiver).Any(value => value is Instance { ReportsFailure: true })
+        && (
+            call.IsBound
+                ? FindStatus(call) is { IsUnknown: true }
+                : call.Syntax.Parent is ReturnStatementSyntax or ArrowExpressionClauseSyntax or LambdaExpressionSyntax
+        );
 
     private static bool MayWrapArgumentInResult(EvaluatedCall call) =>
         call.Callback is null && call.Receiver is not Instance { Connection: not null } && !HasVoidOrBooleanResult(call);
@@ -160,7 +170,7 @@ internal sealed class ResultIntrinsics : IIntrinsic
         || (call.Kind == CallKind.Construction && IsErrorResultClass(call))
         || IsFailureFactoryCall(call)
         || call is { Name: "ObjectResult", Arguments: [{ Value: ErrorValue }] }
-        || HasErrorStatusArgument(call)
+        || (FindStatus(call) is { } status && IsErrorStatus(status))
         || IsErrorViewOrRedirect(call);
 
     private static bool IsErrorResultClass(EvaluatedCall creation) =>
@@ -177,18 +187,12 @@ internal sealed class ResultIntrinsics : IIntrinsic
         return owner == "Error" || owner.EndsWith("Result", StringComparison.Ordinal);
     }
 
-    private static bool HasErrorStatusArgument(EvaluatedCall call)
-    {
-        var takesStatusFirst = call.Name is "StatusCode" or "StatusCodeResult" or "HttpResponseMessage";
-        if (takesStatusFirst && IsErrorStatus(call[0]))
+    private static Value? FindStatus(EvaluatedCall call) =>
+        call.Name switch
         {
-            return true;
-        }
-
-        return call.FindArgument("statusCode") is { } status
-            && IsErrorStatus(status)
-            && !call.Name.StartsWith("Produces", StringComparison.Ordinal);
-    }
+            "StatusCode" or "StatusCodeResult" or "HttpResponseMessage" => call[0],
+            _ => call.Name.StartsWith("Produces", StringComparison.Ordinal) ? null : call.FindArgument("statusCode"),
+        };
 
     public static bool IsErrorViewOrRedirect(EvaluatedCall call) =>
         IsViewOrRedirect(call.Name) && call.ArgumentValues.Select(value => value.AsString).OfType<string>().Any(IsErrorPageName);

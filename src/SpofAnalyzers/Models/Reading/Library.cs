@@ -78,6 +78,21 @@ internal sealed class Library
     /// <summary>Names of the remote calls that only queue a message in memory, and so return during an outage.</summary>
     public string[] QueuingMethods { get; init; } = [];
 
+    /// <summary>Names of the receive calls that throw during an outage. The others wait until the server is back.</summary>
+    public string[] PollingMethods { get; init; } = [];
+
+    /// <summary>
+    /// The methods that run a command on whichever database their receiver uses, by declaring type and without the suffix "Async".
+    /// Null if there are none.
+    /// </summary>
+    public ServerCalls? DatabaseCalls { get; init; }
+
+    /// <summary>Names of the assemblies of databases that run in the process.</summary>
+    public string[] EmbeddedDatabases { get; init; } = [];
+
+    /// <summary>When the broker forgets a message that it has delivered. Null if that is unknown.</summary>
+    public AcknowledgmentModel? Acknowledgment { get; init; }
+
     /// <summary>The members with which code waits until a majority of a cluster has stored a write.</summary>
     public MemberGroup[] MajorityAcknowledgments { get; init; } = [];
 

@@ -6,6 +6,24 @@ namespace Spof.Libraries;
 /// <param name="ScopeMethods">Names of the methods that enlist the calls next to them. Empty if no call has to be enlisted.</param>
 internal sealed record OutboxModel(string[] Methods, ServerCalls Calls, string[] ScopeMethods);
 
+/// <summary>Describes how a consumer acknowledges its messages.</summary>
+/// <param name="Deliveries">The events that receive a message, and the methods that return some.</param>
+/// <param name="Calls">The methods that acknowledge a message.</param>
+internal sealed record AcknowledgmentModel(ServerCalls Deliveries, ServerCalls Calls)
+{
+    /// <summary>The Boolean parameters, enum members and assigned properties with which the delivery itself acknowledges.</summary>
+    public string[] AutomaticWith { get; init; } = [];
+
+    /// <summary>The Boolean properties that turn that off.</summary>
+    public string[] AutomaticUnless { get; init; } = [];
+
+    /// <summary>The Boolean properties that keep the return of an event handler from acknowledging. Empty if it never does.</summary>
+    public string[] OnReturnUnless { get; init; } = [];
+
+    /// <summary>True if an acknowledgment also covers all earlier messages.</summary>
+    public bool IsCumulative { get; init; }
+}
+
 /// <summary>Specifies when a library requires the store that a registration gives it.</summary>
 internal enum StoreNeed
 {

@@ -115,6 +115,10 @@ internal static class LibraryReader
             ConnectionStateProperties = ReadNames(fields, "connectionStateProperties"),
             FireAndForgetFlags = ReadNames(fields, "fireAndForgetFlags"),
             QueuingMethods = ReadNames(fields, "queuingMethods"),
+            PollingMethods = ReadNames(fields, "pollingMethods"),
+            DatabaseCalls = ReadCalls(fields, "databaseCalls"),
+            EmbeddedDatabases = fields.GetStrings("embeddedDatabases"),
+            Acknowledgment = fields.GetObject("acknowledgment", ReadAcknowledgment),
             ReadMethods = ReadNames(fields, "readMethods"),
             LockMethods = ReadNames(fields, "lockMethods"),
             LockFlags = ReadNames(fields, "lockFlags"),
@@ -269,6 +273,15 @@ internal static class LibraryReader
             fields.GetNonNegativeInteger("position") ?? 0
         );
     }
+
+    private static AcknowledgmentModel ReadAcknowledgment(JsonFields fields) =>
+        new(ReadRequiredCalls(fields, "deliveries"), ReadRequiredCalls(fields, "calls"))
+        {
+            AutomaticWith = ReadNames(fields, "automaticWith"),
+            AutomaticUnless = ReadNames(fields, "automaticUnless"),
+            OnReturnUnless = ReadNames(fields, "onReturnUnless"),
+            IsCumulative = fields.GetBoolean("cumulative"),
+        };
 
     private static OutboxModel ReadOutbox(JsonFields fields) =>
         new(ReadRequiredNames(fields, "methods"), ReadRequiredCalls(fields, "calls"), ReadNames(fields, "scopeMethods"));

@@ -68,6 +68,7 @@ internal static class RuleCatalog
         new RemoteLivenessCheckRule(),
         new WorkerStopsHostRule(),
         new BackgroundWorkEndsRule(),
+        new LostWorkRule(),
     ];
 
     public static RuleTraits GetTraits(string ruleId) => All.First(rule => rule.Descriptor.Id == ruleId).Traits;

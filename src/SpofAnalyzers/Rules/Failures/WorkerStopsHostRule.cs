@@ -14,7 +14,7 @@ internal sealed class WorkerStopsHostRule() : FailureRule(Rule, LastingOutcome.P
         RuleIds.WorkerStopsHost,
         DiagnosticSeverity.Warning,
         "Failed remote call in background work ends the process",
-        "One {0} of '{1}' in '{2}' {3}. All routes of the instance go down with it. Catch the exception {4}.",
+        "One {0} of '{1}' in '{2}' {3}. {5} with it. Catch the exception {4}.",
         "An exception that leaves a background service, an async void method, a thread or a timer callback ends the process."
     );
 
@@ -22,27 +22,29 @@ internal sealed class WorkerStopsHostRule() : FailureRule(Rule, LastingOutcome.P
 
     protected override RuleFinding? Describe(TracedFailure failure, FactContext context, CancellationToken cancellationToken)
     {
-        if (!ServesRequests(context, cancellationToken))
+        var servesRequests = ServesRequests(context, cancellationToken);
+
+        // A process that runs nothing else can safely exit and restart.
+        if (!servesRequests && !CallSearch.FindMentions("AddHostedService", context, cancellationToken).Skip(1).Any())
         {
             return null;
         }
 
+        var loss = servesRequests ? "All routes of the instance go down" : "All work of the process stops";
         var effect =
             failure.End.Kind == FailureEndKind.Crashes
                 ? $"leaves {failure.End.Place} and ends the process"
                 : $"{(failure.IsInLoop ? "leaves the loop and " : "")}stops the host";
         var (fix, place) = failure.IsInLoop ? (GetLoopFix(failure), "inside the loop") : (CallbackFix, "there");
-        return CreateFinding(failure.Location, fix, failure.Cause, failure.RemoteMethod, failure.Owner, effect, place)
-            .WithProperty(FindingKeys.EndsProcess, failure.Cause)
+        return CreateFinding(failure.Location, fix, failure.Cause, failure.RemoteMethod, failure.Owner, effect, place, loss)
+            .WithProperty(FindingKeys.EndsProcess, failure.End.Failure.IsPresumed ? "presumed" : failure.Cause)
             .WithCaveat(
                 "the call is in no service loop, so it may run only at the start",
                 failure is { IsInLoop: false, End.Kind: FailureEndKind.StopsHost }
             );
     }
 
-    /// <summary>
-    /// Returns true if the process may serve requests. A process that only runs the loop can safely exit and restart.
-    /// </summary>
+    /// <summary>Returns true if the process may serve requests.</summary>
     private static bool ServesRequests(FactContext context, CancellationToken cancellationToken) =>
         context.Options.IsServerLibrary
         || context

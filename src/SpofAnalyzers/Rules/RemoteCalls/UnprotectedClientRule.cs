@@ -1,3 +1,4 @@
+using System.Globalization;
 using SpofAnalyzers.Clients;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Facts;
@@ -30,8 +31,16 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         RuleIds.UnprotectedClient,
         DiagnosticSeverity.Warning,
         "HTTP client has no retries or fallback",
-        "'{0}' calls {1} without retries or a fallback{3}. {2}. {4}.",
+        "'{0}' calls {1} without retries or a fallback{2}. An outage fails the call. {3}.",
         "Services restart and third parties have outages. Without retries or a fallback, each one fails the calls of your service."
+    );
+
+    private static readonly DiagnosticDescriptor MissedExceptionRule = CreateDescriptor(
+        RuleIds.UnprotectedClient,
+        DiagnosticSeverity.Warning,
+        Rule.Title.ToString(CultureInfo.InvariantCulture),
+        "The catch around '{0}' misses {1}. Its fallback never runs, so an outage of {2} fails the call. Catch that exception too.",
+        Rule.Description.ToString(CultureInfo.InvariantCulture)
     );
 
     public override RuleTraits Traits { get; } = new(RuleSubject.Client, RequiredUse.FailingCall, "no retries", "add retries");
@@ -298,10 +307,6 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             _ => "Add a retry handler",
         };
 
-    /// <summary>
-    /// Creates a finding. The message arguments are the client name, the destination, the consequence, an optional scope
-    /// qualifier and the recommended action.
-    /// </summary>
     private RuleFinding CreateClientFinding(
         ClientFact client,
         ClientCallSite call,
@@ -311,23 +316,11 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         bool mayBeProtected
     )
     {
-        var consequence =
-            call.BypassedTryStatements.Count > 0
-                ? $"The catch around {call.Method} misses {call.Failure.FirstExceptionName}"
-                : "An outage fails the call";
         var scopeQualifier = mayBeProtected ? " in this project" : "";
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
 
-        var finding = CreateFinding(
-                client.Location,
-                fix,
-                GetDisplayName(client),
-                destination,
-                consequence,
-                scopeQualifier,
-                action
-            )
+        var finding = CreateFinding(client.Location, fix, GetDisplayName(client), destination, scopeQualifier, action)
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )
@@ -337,8 +330,27 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
             .WithProperty(FindingKeys.IsRegisteredByLibrary, client.ExternalRegistration is null ? null : "true")
             .WithProperty(FindingKeys.OnlyReads, readsOnly);
-        return finding.WithHostCaveat("the program that uses this library may add resilience", mayBeProtected);
+        return call.BypassedTryStatements is [var statement, ..]
+            ? DescribeMissedException(finding, call, destination, statement)
+            : finding.WithHostCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
+
+    /// <summary>The code has a fallback, so the problem is its handler and not the lack of retries.</summary>
+    private static RuleFinding DescribeMissedException(
+        RuleFinding finding,
+        ClientCallSite call,
+        string destination,
+        EnclosingTryStatement statement
+    ) =>
+        finding.WithProperty(FindingKeys.MissedException, call.Failure.Exceptions[0]) with
+        {
+            Rule = MissedExceptionRule,
+            Arguments = ImmutableArray.Create(call.Method, call.Failure.FirstExceptionName, destination),
+            Fix = $"Also catch '{call.Failure.FirstExceptionName}'. The client wraps each failure in it.",
+            AdditionalLocations = finding.AdditionalLocations.Add(
+                Location.Create(statement.Tree, new(statement.Start, "try".Length))
+            ),
+        };
 
     /// <summary>Returns the name of the client or, if an expression computes it, that of the file that creates it.</summary>
     private static string GetDisplayName(ClientFact client) =>

@@ -1,3 +1,5 @@
+using SpofAnalyzers.State;
+
 namespace SpofAnalyzers.Rules;
 
 /// <summary>SPOF4004: Reports a signing key that each process generates. Replicas reject each other's tokens.</summary>

@@ -1,3 +1,5 @@
+using SpofAnalyzers.State;
+
 namespace SpofAnalyzers.Rules;
 
 /// <summary>

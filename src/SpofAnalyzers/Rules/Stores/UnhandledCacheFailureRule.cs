@@ -60,27 +60,14 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             return null;
         }
 
-        var function = cacheRead.GetAncestors().FirstOrDefault(a => a is IAnonymousFunctionOperation or ILocalFunctionOperation)
-            ?? cacheRead.GetRootOperation();
-        var laterCalls = function
-            .GetOperationsInSameFunction()
-            .OfType<IInvocationOperation>()
-            .Where(c => c.Syntax.SpanStart >= cacheRead.Syntax.Span.End)
-            .ToList();
-        var cacheWrite = laterCalls.Find(c =>
-            IsCacheCall(c) && MethodNameVerbs.StartsWithWord(c.TargetMethod.Name, CacheWriteVerbs)
-        );
-        if (cacheWrite is null)
-        {
-            return null;
-        }
-
-        var dataSourceCall = laterCalls.Find(c =>
-            c.Syntax.SpanStart < cacheWrite.Syntax.Span.End && IsDataSourceCall(c) && RunsOnlyOnCacheMiss(c, cacheRead, function)
-        );
+        var aside = FlowSearch
+            .CreateAcrossMethods([cacheRead], read => FindCallsOfWrapper(read, context, cancellationToken))
+            .GetNodes()
+            .Select(read => FindCacheAside(read, context, cancellationToken))
+            .FirstOrDefault(found => found is not null && !IsFailureHandled(found.Read, cacheRead, context, cancellationToken));
         if (
-            dataSourceCall is null
-            || IsFailureHandled(cacheRead, context, cancellationToken)
+            aside is not var (read, dataSourceCall, cacheWrite)
+            || (read != cacheRead && IsFailureHandled(cacheRead, cacheRead, context, cancellationToken))
             || DevelopmentOnlyCode.IsDevelopmentOnly(cacheRead)
         )
         {
@@ -96,6 +83,70 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             .WithAdditionalLocations([dataSourceCall.GetNameLocation(), cacheWrite.GetNameLocation(), .. registrations])
             .WithProperty(FindingKeys.DependencyKind, "cache");
     }
+
+    /// <summary>Returns the calls of the method around a read, if that method returns a value and has no other source for it.</summary>
+    private static IEnumerable<IInvocationOperation> FindCallsOfWrapper(
+        IInvocationOperation read,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
+        read.GetEnclosingSymbol() is IMethodSymbol { MethodKind: MethodKind.Ordinary, ReturnsVoid: false } wrapper
+        && !GetLaterCalls(read).Exists(IsDataSourceCall)
+            ? MemberUses.Get(context).Find(wrapper, cancellationToken).OfType<IInvocationOperation>()
+            : [];
+
+    private static CacheAside? FindCacheAside(IInvocationOperation read, FactContext context, CancellationToken cancellationToken)
+    {
+        var laterCalls = GetLaterCalls(read);
+        if (laterCalls.Find(call => GetCacheCalls(call).Any(IsCacheWrite)) is not { } write)
+        {
+            return null;
+        }
+
+        var source = laterCalls.Find(call =>
+            call.Syntax.SpanStart < write.Syntax.Span.End
+            && IsDataSourceCall(call)
+            && !GetCacheCalls(call).Any()
+            && RunsOnlyOnCacheMiss(call, read, read.GetEnclosingFunction())
+        );
+        return source is null ? null : new(read, source, write);
+
+        // The wrapper of the write is in the class of that of the read, or in the class of the read itself.
+        IEnumerable<IInvocationOperation> GetCacheCalls(IInvocationOperation call)
+        {
+            var method = call.TargetMethod;
+            var owner = IsCacheCall(read) ? read.GetEnclosingSymbol()?.ContainingType : read.TargetMethod.ContainingType;
+            if (!SymbolEqualityComparer.Default.Equals(method.ContainingType.OriginalDefinition, owner?.OriginalDefinition))
+            {
+                return IsCacheCall(call) ? [call] : [];
+            }
+
+            var callees = Callees.Get(context);
+            var bodies = callees
+                .FindOverrides(method, cancellationToken)
+                .Append(method)
+                .Select(target => SourceOperations.Get(context).GetMethodBody(target, cancellationToken));
+            return callees
+                .Search(bodies.OfType<IOperation>(), GetCallsInSameType, cancellationToken)
+                .GetNodes()
+                .SelectMany(Callees.GetCalls)
+                .Where(IsCacheCall);
+        }
+    }
+
+    private static IEnumerable<IInvocationOperation> GetCallsInSameType(IOperation body) =>
+        Callees.GetCalls(body).Where(call => call.Instance is IInstanceReferenceOperation);
+
+    private static List<IInvocationOperation> GetLaterCalls(IOperation read) =>
+        [
+            .. read.GetEnclosingFunction()
+                .GetOperationsInSameFunction()
+                .OfType<IInvocationOperation>()
+                .Where(call => call.Syntax.SpanStart >= read.Syntax.Span.End),
+        ];
+
+    private static bool IsCacheWrite(IInvocationOperation call) =>
+        MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, CacheWriteVerbs);
 
     private static bool IsCacheCall(IInvocationOperation call) => CacheInterfaceNames.Contains(call.GetReceiver()?.Type?.Name);
 
@@ -177,11 +228,16 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             .GetReturnedValues(branch)
             .Any(value => value.DescendantsAndSelf().Any(o => o is ILocalReferenceOperation));
 
-    private static bool IsFailureHandled(IInvocationOperation read, FactContext context, CancellationToken cancellationToken) =>
+    private static bool IsFailureHandled(
+        IInvocationOperation read,
+        IInvocationOperation cacheRead,
+        FactContext context,
+        CancellationToken cancellationToken
+    ) =>
         CallProtection.Analyze(read, context, cancellationToken).Pipeline is { HasFallback: not false }
         || new CallFailureAnalysis(context, cancellationToken).MayAlwaysBeHandled(
             read,
-            CallFailureMode.GetForServerCall(read, context)
+            CallFailureMode.GetForServerCall(cacheRead, context)
         );
 
     /// <summary>Returns the words that a file with a cache call contains: a cache type, or a cache member of another file.</summary>
@@ -201,6 +257,9 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
             };
         return new([.. CacheInterfaceNames.Append("GetDatabase").Union(members)]);
     }
+
+    /// <summary>The calls with which one function reads the cache, loads on a miss, and writes the result back.</summary>
+    private sealed record CacheAside(IInvocationOperation Read, IInvocationOperation Source, IInvocationOperation Write);
 
     private sealed record CacheNames(string[] Names);
 }

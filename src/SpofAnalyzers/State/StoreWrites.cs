@@ -1,6 +1,4 @@
-using SpofAnalyzers.State;
-
-namespace SpofAnalyzers.Rules;
+namespace SpofAnalyzers.State;
 
 /// <summary>
 /// Detects writes to a store, file or broker.
@@ -126,10 +124,7 @@ internal static class StoreWrites
                 && MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes);
         }
 
-        if (
-            !MethodNameVerbs.StartsWithWord(method.Name, WriteMethodPrefixes)
-            || MethodNameVerbs.StartsWithWord(method.Name, ClientFactoryMethodPrefixes)
-        )
+        if (!IsWriteMethod(method.Name))
         {
             return false;
         }
@@ -142,6 +137,14 @@ internal static class StoreWrites
 
         return !IsInMemory(type) && IsStore(type);
     }
+
+    /// <summary>Returns true if a method of a store or broker with this name writes to it.</summary>
+    public static bool IsWriteMethod(string name) =>
+        MethodNameVerbs.StartsWithWord(name, PersistenceMethodPrefixes)
+        || (
+            MethodNameVerbs.StartsWithWord(name, WriteMethodPrefixes)
+            && !MethodNameVerbs.StartsWithWord(name, ClientFactoryMethodPrefixes)
+        );
 
     /// <summary>Returns true for in-memory types such as BCL collections, channels, memory caches and the HTTP session.</summary>
     private static bool IsInMemory(ITypeSymbol type) =>
