@@ -144,6 +144,22 @@ def move_server(run):
     return OK if requests == ["http://10.20.4.17/", "http://standby.invalid/"] else f"called {requests}"
 
 
+def interrupt_polling(run):
+    """The program must show what its server answers after an outage of one second."""
+    [port] = find_free_ports(1)
+    with serve_http(port, text="the answer before the outage", delay=0.1):
+        run.launch_program({"Inventory__Url": f"http://{format_address(port)}"})
+        time.sleep(1)
+    time.sleep(1)
+    with serve_http(port, delay=0.1):
+        return run.request_until_ok(seconds=10)
+
+
+def call_without_server(run):
+    start_client(run, **INVENTORY)
+    return run.request()
+
+
 INVENTORY = {"key": "Inventory:Url", "address": "http://inventory.internal"}
 PAYMENTS = {"key": "Payments:Url", "address": "https://api.stripe.com"}
 SCENARIOS = {
@@ -170,6 +186,10 @@ SCENARIOS = {
     "server-replaced": Scenario("SPOF3006", "StaticClient", [], replace_server, "old server"),
     "service-refuses": Scenario("SPOF3001", "InternalService", [], functools.partial(refuse_connections, **INVENTORY), "refused"),
     "third-party-refuses": Scenario("SPOF3001", "ThirdParty", [], functools.partial(refuse_connections, **PAYMENTS), "refused"),
+    "loop-stops-host": Scenario("SPOF5009", "PollingLoop", [], interrupt_polling, "exited"),
+    "loop-ends": Scenario("SPOF5010", "DroppedLoop", [], interrupt_polling, "before the outage"),
+    "timer-crashes": Scenario("SPOF5009", "TimerCallback", [], interrupt_polling, "exited"),
+    "fallback-misses": Scenario("SPOF3001", "RefitFallback", [], call_without_server, "ApiRequestException"),
 }
 
 

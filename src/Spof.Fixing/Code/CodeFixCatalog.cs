@@ -41,6 +41,7 @@ internal static class CodeFixCatalog
         new(new MissingBackplaneCodeFix()),
         new(new UnlockedMigrationCodeFix()) { MinVersions = [("Npgsql.EntityFrameworkCore.PostgreSQL", "8.0.0")] },
         new(new RemoteLivenessCheckCodeFix()),
+        new(new BackgroundWorkCodeFix()),
     ];
 
     public static CodeFixEntry? Find(string? ruleId) =>

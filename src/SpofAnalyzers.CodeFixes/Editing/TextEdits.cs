@@ -185,7 +185,8 @@ internal static class TextEdits
     private static string GetIndentation(SyntaxTree tree, int position) =>
         string.Concat(tree.GetText().Lines.GetLineFromPosition(position).ToString().TakeWhile(char.IsWhiteSpace));
 
-    private static string Indent(string indentation) => indentation + (indentation.Contains('\t') ? "\t" : "    ");
+    /// <summary>Returns an indentation that is one level deeper.</summary>
+    public static string Indent(string indentation) => indentation + (indentation.Contains('\t') ? "\t" : "    ");
 
     private static bool ReturnsValue(ISymbol? function) =>
         function

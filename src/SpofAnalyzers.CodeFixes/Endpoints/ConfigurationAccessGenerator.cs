@@ -142,7 +142,9 @@ internal static class ConfigurationAccessGenerator
     {
         if (symbol.IsStatic || symbol is ILocalSymbol or IParameterSymbol)
         {
-            return true;
+            // The variables of top-level statements are in scope everywhere in their file, but only those statements can use them.
+            return symbol.ContainingSymbol.Name != WellKnownMemberNames.TopLevelStatementsEntryPointMethodName
+                || SymbolEqualityComparer.Default.Equals(symbol.ContainingSymbol, member);
         }
 
         for (var type = member is { IsStatic: false } ? member.ContainingType : null; type is not null; type = type.BaseType)

@@ -9,6 +9,11 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
 {
     private protected override ValueTask<CodeEdit?[]> CreateEditsAsync(FixContext context)
     {
+        if (context.GetProperty(FindingKeys.MissedException) is { } exception)
+        {
+            return new([CatchMissedException(exception, context)]);
+        }
+
         var all = HttpFacts.GetAllClients(context.Application, context.CancellationToken).All;
         var clients = all.Where(client => client.Registrations.Append(client.Location).Any(IsAtDiagnostic)).ToList();
         if (clients is not [{ IsGrpc: false } reported, ..])
@@ -28,6 +33,24 @@ public sealed class UnprotectedClientCodeFix() : SpofCodeFix(RuleIds.Unprotected
 
         bool IsAtDiagnostic(Location location) =>
             location.SourceTree == context.Model.SyntaxTree && location.SourceSpan == context.Diagnostic.Location.SourceSpan;
+    }
+
+    /// <summary>Widens the only handler of the <c>try</c> statement, which is the last location of the diagnostic.</summary>
+    private static CodeEdit? CatchMissedException(string exception, FixContext context)
+    {
+        if (
+            context.Diagnostic.AdditionalLocations is not [.., { SourceTree: { } file } location]
+            || file.GetRoot(context.CancellationToken).FindNode(location.SourceSpan)
+                is not TryStatementSyntax { Catches: [{ Declaration: { } caught, Filter: null }] }
+        )
+        {
+            return null;
+        }
+
+        var name = caught.Identifier == default ? context.FindUnusedName("ex", caught) : caught.Identifier.Text;
+        var missed = context.FormatType(exception, caught);
+        var declaration = $"({context.FormatType("System.Exception", caught)} {name}) when ({name} is {caught.Type} or {missed})";
+        return new($"Also catch {missed}", [TextEdits.Replace(caught, declaration)]) { UnsafeReason = null };
     }
 
     /// <summary>The users of one unregistered name share its handlers. The clients that one class creates share a diagnostic.</summary>

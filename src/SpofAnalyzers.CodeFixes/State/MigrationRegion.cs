@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis.Operations;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Search;
+using SpofAnalyzers.State;
 
 namespace SpofAnalyzers.CodeFixes;
 

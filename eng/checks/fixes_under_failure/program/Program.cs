@@ -20,6 +20,10 @@ var app = args[0] switch
     nameof(StaticClient) => StaticClient.CreateApp(builder),
     nameof(ClientsWithTimeouts) => ClientsWithTimeouts.CreateApp(builder),
     nameof(FixedAddress) => FixedAddress.CreateApp(builder),
+    nameof(PollingLoop) => PollingLoop.CreateApp(builder),
+    nameof(DroppedLoop) => DroppedLoop.CreateApp(builder),
+    nameof(TimerCallback) => TimerCallback.CreateApp(builder),
+    nameof(RefitFallback) => RefitFallback.CreateApp(builder),
     _ => throw new ArgumentException($"Unknown scenario '{args[0]}'."),
 };
 
