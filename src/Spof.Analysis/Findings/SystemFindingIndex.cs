@@ -33,6 +33,12 @@ internal sealed class SystemFindingIndex
     /// <summary>Returns the findings of the analyzed targets that a code finding is part of.</summary>
     public IEnumerable<Finding> FindWholes(CodeFinding code)
     {
+        // A fallback that never runs is a finding of its own.
+        if (code.Properties.MissedException is not null)
+        {
+            return [];
+        }
+
         if (code is { Rule.Use: RequiredUse.FailingCall, Properties.CallsThirdParty: true })
         {
             return _byThirdParty[code.NodeId];

@@ -38,7 +38,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
         return new FindingDraft
         {
             RuleId = ruleId,
-            Rule = new() { IsHarmful = kind is WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional },
+            Rule = new() { IsHarmful = !isProxy && kind != WeaknessKind.ReadinessOfSome },
             Severity = GetSeverityFacts(kind),
             Message = reason,
             NodeId = component.Id,
@@ -49,7 +49,8 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
             Witness = [component.Id],
             Basis = dependency.Evidence.GetBasis(),
             Fix = fix,
-            Discriminator = kind.ToString(),
+            // A finding keeps its identity while the share of the routes changes.
+            Discriminator = (kind == WeaknessKind.ReadinessOfFew ? WeaknessKind.ReadinessOfSome : kind).ToString(),
             Properties = isProxy
                 ? ImmutableSortedDictionary<string, string>.Empty
                 : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{checkedDependencyCount}"),
@@ -61,8 +62,8 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
         {
             Mitigation = kind switch
             {
-                WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional => null,
-                WeaknessKind.ReadinessOfSome => "some routes require the dependency anyway",
+                WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional or WeaknessKind.ReadinessOfFew => null,
+                WeaknessKind.ReadinessOfSome => "at least half of the routes may require the dependency anyway",
                 WeaknessKind.SharedCircuitBreaker => "the failover works at low traffic",
                 _ => "the proxy does skip a backend that has exited",
             },

@@ -16,8 +16,8 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             { Mitigation: { } mitigation } => mitigation,
             _ when _undeployedProjectIds.Contains(finding.ProjectId) => "no program that runs in production contains this code",
             _ when _commandLineToolIds.Contains(finding.ProjectId) => "it is in a command-line tool beside the services",
-            { Properties.EndsProcess: true } when ServesRoutes(finding) == false =>
-                "its process serves no route, so it can exit and restart",
+            { Properties.EndsProcess: true } when ServesRoutes(finding) == false && !HasOtherWork(finding) =>
+                "its process serves no route and has no other work, so it can exit and restart",
             { Properties.IsHardCoded: true } => FindForAddress(finding),
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
                 when use is not null && IsMarginal(finding, use) => MarginalUse.Reason,
@@ -46,6 +46,9 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
         var isWorker = uses.GetPrograms(finding).Select(program => program.Kind).Distinct().ToList() is [ProjectKind.Worker];
         return isWorker || (entries.Contains(EntryKind.Health) && !entries.Contains(EntryKind.Other)) ? false : null;
     }
+
+    private bool HasOtherWork(CodeFinding finding) =>
+        uses.GetPrograms(finding).Any(program => program.Entries.Count(entry => entry.Kind.IsBackground()) > 1);
 
     /// <summary>A hard-coded host matters if a server or worker calls it without a fallback.</summary>
     private string? FindForAddress(CodeFinding finding)

@@ -51,8 +51,7 @@ internal static class SeverityPolicy
         if (finding is { Rule.Subject: RuleSubject.Outcome, Level: FindingLevel.Warning })
         {
             var outcome =
-                finding.Properties is { EndsProcess: true, EndsProcessOnTimeout: false }
-                && mitigations.ServesRoutes(finding) == true
+                finding.Properties.EndsProcessOnRefusal && mitigations.ServesRoutes(finding) == true
                     ? new(FindingLevel.Error, ["one failed call ends a process that serves routes"])
                     : reported;
             return outcome.Limit(FindingLevel.Note, mitigations.Find(finding, use));

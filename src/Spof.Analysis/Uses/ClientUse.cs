@@ -29,7 +29,7 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
     /// <summary>Returns what fails without each address. <c>spof routes</c> lists the same entry points for that address.</summary>
     public IEnumerable<FailingCalls> FindFailingCalls() =>
         from call in Calls
-        where call.Need.When is null && IsRequired(call) && (IsWork(call) || call.Need.EndsProcess)
+        where call.Need.When is null && IsRequired(call) && IsWork(call)
         join dependency in Dependencies on call.Need.Dependency equals dependency.Id
         group call by dependency.GetAddressName() into calls
         let example = calls.MinBy(call =>

@@ -30,7 +30,7 @@ internal static class EntryDependencyCollector
             var condition = pair
                 .Value.Condition.Assume(hostCondition)
                 .Substitute(variable => RequestMatching.Evaluate(variable, entry));
-            if (condition.IsFalse || (entry.Category == EntryKind.Startup && pair.Key.Effect == Outage.Abandoned))
+            if (condition.IsFalse || IsIrrelevant(pair.Key, entry))
             {
                 continue;
             }
@@ -98,6 +98,11 @@ internal static class EntryDependencyCollector
             .ThenBy(dependency => dependency.Dependency.Id, StringComparer.Ordinal);
         return new(entry, [.. strongestFirst], [.. unresolved.Distinct()]);
     }
+
+    private static bool IsIrrelevant(Outage outage, ProgramEntryPoint entry) =>
+        outage.Dependency is { IsPresumed: true }
+            ? entry.Category != EntryKind.Startup || !outage.IsFailure
+            : entry.Category == EntryKind.Startup && outage.Effect == Outage.Abandoned;
 
     private static bool AffectsEntry(Outage outage, ProgramEntryPoint entry) =>
         outage.IsFailure

@@ -45,6 +45,7 @@ internal static class ProgramAnalysis
             new PackageCallIntrinsics(graph, classifier),
             new UntracedClientIntrinsics(graph),
             new UnmodeledPackageIntrinsics(graph),
+            new MissingSdkIntrinsics(graph),
         ]);
         graph.Log.ObservedNames.UnionWith(
             ClientIntrinsics.EnqueueMethodNames.Concat(MessageFactFinder.GetMethodNames(graph.Dependencies.Models))
@@ -81,6 +82,7 @@ internal static class ProgramAnalysis
         var results = writes.MarkWrites([
             .. possibleEntries.Select(entry => EntryDependencyCollector.Collect(entry, flow)).OfType<EntryPointAnalysisResult>(),
         ]);
+        results = new HostStoppingLoops(graph, flow).MarkDependencies(results);
         var timeoutFlow = new ExceptionFlow(graph, OutageExceptions.CreateForTimeout) { IgnoresUnresolvedCalls = true };
         var skipped = classifier.Packages.FindSkippedSetup();
         return results.ConvertAll(result => AddUnresolvedSetup(MarkUnhandledTimeouts(result, timeoutFlow), graph, skipped));

@@ -5,6 +5,7 @@ using SpofAnalyzers.Code;
 using SpofAnalyzers.Connections;
 using SpofAnalyzers.Rules;
 using SpofAnalyzers.Search;
+using SpofAnalyzers.State;
 
 namespace Spof.Code.Facts;
 

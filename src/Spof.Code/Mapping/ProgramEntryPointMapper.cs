@@ -168,6 +168,12 @@ internal static class ProgramEntryPointMapper
             Region = dependency.Region,
             MajorityOf = majorityOf.IsEmpty ? null : majorityOf,
             Strength = DependencyStrength.Hard,
+
+            // The server of a package without a model is known only from the calls to it.
+            Callers =
+                dependency.IsInferred && Server.FindByName(dependency.Server.Name) is null
+                    ? ClientCallers.Known
+                    : ClientCallers.Any,
             Evidence = EvidenceMapper.ToEvidence(dependency.IsInferred, [dependency.CreatedAt]),
         };
     }

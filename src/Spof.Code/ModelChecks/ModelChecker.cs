@@ -180,6 +180,8 @@ internal sealed class ModelChecker
             _library.MajorityClients,
             _library.InitialLoad?.Calls,
             _library.Outbox?.Calls,
+            _library.Acknowledgment?.Deliveries,
+            _library.Acknowledgment?.Calls,
             _library.ConventionBus?.SendCalls,
             _library.ConventionBus?.InvokeCalls,
         ];
@@ -217,6 +219,9 @@ internal sealed class ModelChecker
             .. _library.ConnectionStateProperties,
             .. _library.FireAndForgetFlags,
             .. _library.QueuingMethods,
+            .. _library.PollingMethods,
+            .. _library.Acknowledgment?.AutomaticUnless ?? [],
+            .. _library.Acknowledgment?.OnReturnUnless ?? [],
             .. _library.LockFlags,
             .. _library.PrimaryFlags,
             .. _library.RetryMembers,

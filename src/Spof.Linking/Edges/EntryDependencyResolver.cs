@@ -8,8 +8,8 @@ internal sealed class EntryDependencyResolver
 {
     private static readonly Weakness UnhandledException = new(
         WeaknessKind.UnhandledException,
-        "A failed call in a timer, a thread or an 'async void' method ends the process.",
-        new("Catch the exception.", "A 'try' statement in the caller does not help.")
+        "A failed call in background work ends the process.",
+        new("Catch the exception inside the loop or callback.", "A 'try' statement in the caller does not help.")
     );
 
     private readonly ProgramEntry[] _entries;
@@ -103,7 +103,7 @@ internal sealed class EntryDependencyResolver
             );
         return WithCall(client, crash, UsagePhases.Request) with
         {
-            Id = client.Id + "@crash",
+            Id = client.Id + CodeDependency.CrashIdSuffix,
             Access = AccessModes.Both,
             Weakness = isRequiredAnyway ? null : UnhandledException,
             Evidence = [crash.Chain[^1]],

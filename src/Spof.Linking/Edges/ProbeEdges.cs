@@ -6,6 +6,13 @@ namespace Spof.Linking;
 /// </summary>
 internal static class ProbeEdges
 {
+    private const string GrpcHealthService = "grpc.health.v1.Health";
+
+    private static readonly Remedy GrpcLivenessFix = new(
+        "Let the liveness probe request a gRPC health service that does not check other systems.",
+        "A restart fixes only problems in the process itself."
+    );
+
     private static readonly Remedy LivenessFix = new(
         "Point the liveness probe at an endpoint that does not check other systems (in 'MapHealthChecks': 'Predicate = _ => false').",
         "A restart fixes only problems in the process itself."
@@ -45,19 +52,27 @@ internal static class ProbeEdges
             );
         }
 
-        var probeEdges =
+        var httpCalls =
             from probe in container.Probes
             from endpoint in FindProbedEndpoints(probe, program)
-            from checkedDependency in endpoint.Needs
+            select (Probe: probe, Endpoint: endpoint);
+        var grpcCalls =
+            from probe in container.GrpcProbes
+            from endpoint in program.Entries
+            where endpoint.AnswersGrpcProbe(probe.Path)
+            select (Probe: probe with { Path = GrpcHealthService }, Endpoint: endpoint);
+        var probeEdges =
+            from call in httpCalls.Concat(grpcCalls)
+            let probe = call.Probe
+            from checkedDependency in call.Endpoint.Needs
             where checkedDependency.Level >= DependencyStrength.Unknown
-            let dependentRouteCount = routes.Count(route => MayRequire(route, checkedDependency))
-            where probe.IsLiveness || dependentRouteCount < routes.Length
+            where probe.IsLiveness || !Array.TrueForAll(routes, route => MayRequire(route, checkedDependency))
             from edge in graph
                 .GetDependencies(component.Id)
                 .Where(d => d.CodeDependencyIds.Contains(checkedDependency.Dependency))
                 .Take(1)
             orderby checkedDependency.Level descending, probe.IsLiveness descending
-            select CreateProbeEdge(probe, checkedDependency, edge, dependentRouteCount);
+            select CreateProbeEdge(probe, checkedDependency, edge);
 
         // Run the query to completion first, because it reads the dependencies of the graph.
         foreach (var edge in probeEdges.DistinctBy(d => d.Targets[0]).ToList())
@@ -65,18 +80,9 @@ internal static class ProbeEdges
             graph.AddDependency(edge);
         }
 
-        static bool MayRequire(ProgramEntry route, ProgramEntryDependency checkedDependency) =>
-            route.Needs.Any(n => n.Dependency == checkedDependency.Dependency && n.Level >= DependencyStrength.Unknown);
-
-        Dependency CreateProbeEdge(
-            ProbeDeclaration probe,
-            ProgramEntryDependency checkedDependency,
-            Dependency edge,
-            int dependentRouteCount
-        )
+        Dependency CreateProbeEdge(ProbeDeclaration probe, ProgramEntryDependency checkedDependency, Dependency edge)
         {
             var dependencyName = graph.FindComponent(edge.Targets[0])!.Name;
-            var isOptional = dependentRouteCount == 0 && edge.Strength == DependencyStrength.Soft;
             var isHard = checkedDependency.Level == DependencyStrength.Hard;
             ImmutableArray<UnknownFact> unknowns = isHard
                 ? []
@@ -94,7 +100,14 @@ internal static class ProbeEdges
                 Targets = edge.Targets,
                 Reaches = edge.Reaches,
                 Strength = EntryDependencyResolver.ToEdgeStrength(checkedDependency.Level),
-                Weakness = CreateProbeWeakness(probe, component.Name, dependencyName, isOptional),
+                Weakness = probe.IsLiveness
+                    ? CreateLivenessWeakness(probe, component.Name, dependencyName)
+                    : CreateReadinessWeakness(
+                        probe,
+                        component.Name,
+                        dependencyName,
+                        ClassifyReadiness(checkedDependency, edge, routes)
+                    ),
                 Evidence = [.. checkedDependency.Chain, .. edge.Evidence.Where(e => e.Layer != EvidenceLayer.Code), probe.At],
                 Unknowns = unknowns,
             };
@@ -145,23 +158,55 @@ internal static class ProbeEdges
     private static string? GetPathOfGetEndpoint(ProgramEntry entry) =>
         entry.Name.Split(' ', 2) is ["GET" or "ANY", var path] ? path : null;
 
-    private static Weakness CreateProbeWeakness(ProbeDeclaration probe, string program, string dependencyName, bool isOptional)
+    private static bool MayRequire(ProgramEntry route, ProgramEntryDependency checkedDependency) =>
+        route.Needs.Any(need => need.Dependency == checkedDependency.Dependency && need.Level >= DependencyStrength.Unknown);
+
+    /// <summary>A route with an unresolved call may require the dependency, and so may all if a library uses its client.</summary>
+    private static WeaknessKind ClassifyReadiness(
+        ProgramEntryDependency checkedDependency,
+        Dependency edge,
+        ProgramEntry[] routes
+    )
     {
-        if (probe.IsLiveness)
+        var isRequired = Array.Exists(routes, route => MayRequire(route, checkedDependency));
+        if (!isRequired && edge.Strength == DependencyStrength.Soft)
         {
-            var duration = probe.FailureSeconds is { } seconds ? $" for {seconds} s" : "";
-            return new(
-                WeaknessKind.Liveness,
-                $"If '{dependencyName}' is down{duration}, every instance of '{program}' is restarted, because its liveness probe ({probe.Path}) checks it.",
-                LivenessFix
-            );
+            return WeaknessKind.ReadinessOfOptional;
         }
 
-        var kind = isOptional ? WeaknessKind.ReadinessOfOptional : WeaknessKind.ReadinessOfSome;
+        var independentCount = routes.Count(route => !MayRequire(route, checkedDependency) && !route.GetUnresolvedWork().Any());
+        var isUsedByLibrary = !isRequired && edge.Phase.HasFlag(UsagePhases.Request);
+        return 2 * independentCount > routes.Length && !isUsedByLibrary
+            ? WeaknessKind.ReadinessOfFew
+            : WeaknessKind.ReadinessOfSome;
+    }
+
+    private static Weakness CreateLivenessWeakness(ProbeDeclaration probe, string program, string dependencyName)
+    {
+        var duration = probe.FailureSeconds is { } seconds ? $" for {seconds} s" : "";
+        return new(
+            WeaknessKind.Liveness,
+            $"If '{dependencyName}' is down{duration}, every instance of '{program}' is restarted, because its liveness probe ({probe.Path}) checks it.",
+            probe.Path == GrpcHealthService ? GrpcLivenessFix : LivenessFix
+        );
+    }
+
+    private static Weakness CreateReadinessWeakness(
+        ProbeDeclaration probe,
+        string program,
+        string dependencyName,
+        WeaknessKind kind
+    )
+    {
+        var need = kind switch
+        {
+            WeaknessKind.ReadinessOfOptional => "no route requires it",
+            WeaknessKind.ReadinessOfFew => "most routes do not need it",
+            _ => "only some routes require it",
+        };
         return new(
             kind,
-            $"The readiness probe of '{program}' calls {probe.Path}, which checks '{dependencyName}'. If that fails, no instance gets requests, although "
-                + (isOptional ? "no route requires it." : "only some routes require it."),
+            $"The readiness probe of '{program}' calls {probe.Path}, which checks '{dependencyName}'. If that fails, no instance gets requests, although {need}.",
             ReadinessFix
         );
     }

@@ -87,6 +87,7 @@ internal sealed class ContainerReader(
             Arguments = CommandLineRedactor.RedactArguments([.. arguments.Select(a => a.Text)]),
             Resources = ContainerResourcesReader.ReadResources(container),
             Probes = ProbeReader.ReadProbes(container),
+            GrpcProbes = ProbeReader.ReadGrpcProbes(container),
             StartupProbe = ProbeReader.ReadStartupProbe(container),
             StartupLimit = ProbeReader.ReadStartupLimit(container),
         };

@@ -17,6 +17,22 @@ internal static class ProbeReader
     public static ImmutableArray<ProbeDeclaration> ReadProbes(YamlNode container) =>
         [.. ProbeFields.Select(field => ReadProbe(container, field)).OfType<ProbeDeclaration>()];
 
+    public static ImmutableArray<ProbeDeclaration> ReadGrpcProbes(YamlNode container) =>
+        [
+            .. from field in ProbeFields
+            let probe = container[field]
+            let service = probe is null ? null : GetGrpcService(probe)
+            where service is not null
+            select new ProbeDeclaration(
+                field == LivenessProbeField,
+                service,
+                new(EvidenceLayer.Manifest, probe.At, $"{field}: gRPC")
+            )
+            {
+                FailureSeconds = ReadFailureSeconds(probe),
+            },
+        ];
+
     public static ProbeDeclaration? ReadStartupProbe(YamlNode container) => ReadProbe(container, StartupProbeField);
 
     /// <summary>Returns the time after which the kubelet restarts a container that does not listen yet, or null.</summary>
@@ -105,6 +121,22 @@ internal static class ProbeReader
         return request["path"] is { IsNull: false } path ? path.Text : "/";
     }
 
-    private static ProbeCommand? ReadCommand(YamlNode probe) =>
-        ProbeCommand.Parse((probe.Find("exec", "command")?.Items ?? []).Select(word => word.Text ?? ""));
+    /// <summary>Returns the service whose health a probe requests, which is empty by default; null if it is no gRPC probe.</summary>
+    private static string? GetGrpcService(YamlNode probe)
+    {
+        if (probe["grpc"] is { IsNull: false } request)
+        {
+            return request["service"]?.Text ?? "";
+        }
+
+        var words = GetCommandWords(probe).SelectMany(word => word.Split([' ', '='])).ToList();
+        return words.Exists(word => RepositoryPath.GetFileName(word) is "grpc_health_probe" or "grpc-health-probe")
+            ? words.SkipWhile(word => word is not ("-service" or "--service")).ElementAtOrDefault(1) ?? ""
+            : null;
+    }
+
+    private static ProbeCommand? ReadCommand(YamlNode probe) => ProbeCommand.Parse(GetCommandWords(probe));
+
+    private static IEnumerable<string> GetCommandWords(YamlNode probe) =>
+        (probe.Find("exec", "command")?.Items ?? []).Select(word => word.Text ?? "");
 }

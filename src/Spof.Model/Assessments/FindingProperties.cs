@@ -62,8 +62,14 @@ public static class FindingProperties
         /// <summary>True if one failed call ends the process.</summary>
         public bool EndsProcess => properties.ContainsKey(FindingKeys.EndsProcess);
 
-        /// <summary>True if only a timeout ends the process, which a policy of its client may prevent.</summary>
-        public bool EndsProcessOnTimeout => properties.GetValueOrDefault(FindingKeys.EndsProcess) == "timeout";
+        /// <summary>True if a refused connection of a known client ends the process. A policy may prevent a timeout.</summary>
+        public bool EndsProcessOnRefusal => properties.GetValueOrDefault(FindingKeys.EndsProcess) == "failure";
+
+        /// <summary>True if a timeout causes the outcome of a finding, and a refused connection does not.</summary>
+        public bool NeedsTimeout => properties.ContainsKey(FindingKeys.NeedsTimeout);
+
+        /// <summary>The full name of the exception that the fallback of a client does not catch; null if there is none.</summary>
+        public string? MissedException => properties.GetValueOrDefault(FindingKeys.MissedException);
 
         /// <summary>True in a console program or a library that no server loads. A build does not analyze that code.</summary>
         public bool IsOutsideServer => properties.ContainsKey(FindingKeys.IsOutsideServer);

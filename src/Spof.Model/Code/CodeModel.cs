@@ -244,6 +244,9 @@ public sealed record CodeDependency
     /// <summary>The suffix of the ID of a dependency that represents the use of a client at startup.</summary>
     public const string StartupIdSuffix = "@start";
 
+    /// <summary>The suffix of the ID of a dependency that represents a call whose failure ends the process.</summary>
+    public const string CrashIdSuffix = "@crash";
+
     /// <summary>The reason why the strength of a client is unknown until a call of it is found.</summary>
     public const string UnreachedReason = "no route or job is known to call it, but a library may";
 

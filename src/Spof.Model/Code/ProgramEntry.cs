@@ -74,6 +74,18 @@ public sealed record ProgramEntry(
             }
         );
 
+    /// <summary>The name of the gRPC health endpoint of ASP.NET Core for the default service.</summary>
+    private const string GrpcHealthName = "grpc Health/Check";
+
+    /// <summary>Returns the name of the gRPC health endpoint of ASP.NET Core for a service, which can be empty.</summary>
+    public static string FormatGrpcHealthName(string service) => $"{GrpcHealthName}/{service}".TrimEnd('/');
+
+    /// <summary>Returns true if a gRPC probe for a service calls it. A class of the program answers for every service.</summary>
+    public bool AnswersGrpcProbe(string service) =>
+        Name.StartsWith(GrpcHealthName, StringComparison.Ordinal)
+            ? Name == FormatGrpcHealthName(service)
+            : Kind == EntryKind.Health && Name.StartsWith("grpc ", StringComparison.Ordinal);
+
     /// <summary>The text between a redacted name and the number that makes it unique.</summary>
     public const string NumberPrefix = " no. ";
 }

@@ -320,6 +320,9 @@ public sealed record ContainerDeclaration
     /// <summary>The HTTP probes that the platform sends to the container.</summary>
     public ImmutableArray<ProbeDeclaration> Probes { get; init; } = [];
 
+    /// <summary>The probes that call the gRPC health service. Their path is the requested service, which can be empty.</summary>
+    public ImmutableArray<ProbeDeclaration> GrpcProbes { get; init; } = [];
+
     /// <summary>The HTTP probe that must succeed once before the other probes begin; null if there is none.</summary>
     public ProbeDeclaration? StartupProbe { get; init; }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Spof.Model;
 
 /// <summary>Specifies why a dependency is less available than the redundancy of its target would allow.</summary>
@@ -20,7 +22,10 @@ public enum WeaknessKind
     /// </summary>
     ReadinessOfOptional,
 
-    /// <summary>A readiness probe checks a dependency that only some routes require.</summary>
+    /// <summary>A readiness probe checks a dependency that most routes do not require.</summary>
+    ReadinessOfFew,
+
+    /// <summary>A readiness probe checks a dependency that at least half of the routes may require, but not all.</summary>
     ReadinessOfSome,
 
     /// <summary>A primary does not complete a write without a standby.</summary>
@@ -47,6 +52,15 @@ public enum WeaknessKind
 /// <param name="Fix">The change that removes the weakness.</param>
 public sealed record Weakness(WeaknessKind Kind, string Reason, Remedy Fix)
 {
+    /// <summary>True for a probe that checks a dependency.</summary>
+    [JsonIgnore]
+    public bool IsProbe =>
+        Kind
+            is WeaknessKind.Liveness
+                or WeaknessKind.ReadinessOfOptional
+                or WeaknessKind.ReadinessOfFew
+                or WeaknessKind.ReadinessOfSome;
+
     /// <summary>True if, without the setting, the failure of one instance would have no effect.</summary>
     public bool IsCause =>
         Kind

@@ -27,7 +27,10 @@ internal sealed class RiskDescriber(Assessment assessment)
             f is { Condition: null, GuessedServiceIds: null } && FindingCause.FromFinding(f).IsSingleInstance
         );
         var head = singles.Count > 1 ? DescribeSingleInstances(singles) : DescribeOne(findings[0], head: null);
-        var others = findings.Except(head.Findings).Concat(clients).ToList();
+        var all = findings.Except(head.Findings).Concat(clients).ToList();
+
+        // The failure of a server adds nothing to the crash that is its cause.
+        var others = all.FindAll(other => !findings.Exists(crash => crash.PartOf?.Contains(other.Fingerprint) == true));
 
         // Each rule of the block gets a part before any gets a second, and findings that repeat a line and a rule get none.
         var distinct = others
@@ -39,7 +42,7 @@ internal sealed class RiskDescriber(Assessment assessment)
         var omitted = others.Except(shown).ToList();
         return head with
         {
-            Others = others,
+            Others = all,
             Parts = [.. others.Intersect(shown).Select(finding => DescribeOne(finding, head))],
             Omitted =
                 omitted.Count == 0 ? null : $"{omitted.Count} more: {FormatNames(omitted.Select(GetUniqueName).Distinct())}.",

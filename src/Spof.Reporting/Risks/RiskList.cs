@@ -46,6 +46,7 @@ internal sealed class RiskList
     }
 
     /// <summary>Returns the clients of each server, and the parts of each finding, by the fingerprint of that finding.</summary>
+    /// <remarks>A crash leads its block, because it does not depend on the server whose failure it is part of.</remarks>
     private static ILookup<string, Finding> FindParts(Assessment assessment, List<Finding> open)
     {
         var findings = open.ToLookup(finding => finding.Fingerprint);
@@ -58,12 +59,14 @@ internal sealed class RiskList
         var parts =
             from part in open
             from whole in (part.PartOf ?? []).SelectMany(fingerprint => findings[fingerprint])
-            select (Whole: whole, Part: part);
-        return parts
+            select part.Rule.Subject == RuleSubject.Outcome ? (Whole: part, Part: whole) : (Whole: whole, Part: part);
+        var pairs = parts
             .Concat(clients)
             .Where(pair => pair.Part.IsInBaseline == pair.Whole.IsInBaseline && pair.Part.Level <= pair.Whole.Level)
             .DistinctBy(pair => pair.Part)
-            .ToLookup(pair => pair.Whole.Fingerprint, pair => pair.Part);
+            .ToList();
+        var nested = pairs.Select(pair => pair.Part).ToHashSet();
+        return pairs.Where(pair => !nested.Contains(pair.Whole)).ToLookup(pair => pair.Whole.Fingerprint, pair => pair.Part);
     }
 
     private static List<List<Finding>> GroupBy(

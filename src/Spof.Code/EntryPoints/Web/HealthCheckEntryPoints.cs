@@ -9,6 +9,8 @@ namespace Spof.Code.EntryPoints;
 internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
 {
     private const string DisableChecksPropertyName = "DisableHealthChecks";
+    private const string GrpcSetupMethod = "AddGrpcHealthChecks";
+    private const string PredicateName = "Predicate";
     private const string PossibleCallReason = "a health check may call it";
 
     private readonly CallGraph _graph = web.Graph;
@@ -23,7 +25,10 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             .. web
                 .Graph.Log.Find(HealthMappings.MethodNames)
                 .Where(mapping => !mapping.Arguments.IsEmpty)
-                .Select(mapping => endpoints.CreateEntryPoint(mapping, checks)),
+                .Select(mapping => endpoints.CreateHttpEntryPoint(mapping, checks)),
+            .. from mapping in web.Graph.Log.Find("MapGrpcHealthChecksService").Take(1)
+            from service in endpoints.FindGrpcServices()
+            select endpoints.CreateEntryPoint(ProgramEntry.FormatGrpcHealthName(service.Key), mapping, checks, service.Value),
         ];
     }
 
@@ -51,12 +56,40 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             return true;
         }
 
-        if (!call.Name.StartsWith("Add", StringComparison.Ordinal) || call.Name == "AddHealthChecks")
+        if (!call.Name.StartsWith("Add", StringComparison.Ordinal) || IsBuilderCreation(call))
         {
             return false;
         }
 
-        return call.ReceiverType?.Name == "IHealthChecksBuilder" || call.GetChain().Any(link => link.Name == "AddHealthChecks");
+        return call.ReceiverType?.Name == "IHealthChecksBuilder" || call.GetChain().Any(IsBuilderCreation);
+    }
+
+    private static bool IsBuilderCreation(EvaluatedCall call) => call.Name is "AddHealthChecks" or GrpcSetupMethod;
+
+    /// <summary>Returns the options of each gRPC health service by its name. By default, the empty name runs all checks.</summary>
+    private Dictionary<string, Value?> FindGrpcServices()
+    {
+        var services = new Dictionary<string, Value?> { [""] = null };
+        var setups = _graph.Log.Find(GrpcSetupMethod).Select(setup => setup.Syntax).OfType<InvocationExpressionSyntax>().ToList();
+        foreach (var call in _graph.Log.Find("Map", "MapService", "Clear"))
+        {
+            if (!setups.Exists(setup => setup.ArgumentList.Contains(call.Syntax)))
+            {
+                continue;
+            }
+
+            if (call.Arguments is [{ Value: var name }, { Value: var predicate }])
+            {
+                // A name that is not a constant is usually 'string.Empty'.
+                services[name.AsString ?? ""] = new Instance(Type: null) { Members = { [PredicateName] = predicate } };
+            }
+            else
+            {
+                services.Clear();
+            }
+        }
+
+        return services;
     }
 
     /// <summary>
@@ -70,11 +103,17 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             )
             ?[0];
 
-    private ProgramEntryPoint CreateEntryPoint(EvaluatedCall mapping, List<EvaluatedCall> checks)
+    private ProgramEntryPoint CreateHttpEntryPoint(EvaluatedCall mapping, List<EvaluatedCall> checks)
+    {
+        var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), TextIntrinsics.ToTemplate(mapping[0]) ?? "{path}");
+        var options = mapping.Arguments.Skip(1).LastOrDefault(argument => argument.Type is not { IsScalar: true })?.Value;
+        return CreateEntryPoint("GET " + path, mapping, checks, options);
+    }
+
+    private ProgramEntryPoint CreateEntryPoint(string name, EvaluatedCall mapping, List<EvaluatedCall> checks, Value? options)
     {
         var scope = _graph.CreateScope(mapping.Syntax);
         var integrations = _graph.CreateScope(mapping.Syntax);
-        var options = mapping.Arguments.Skip(1).LastOrDefault(argument => argument.Type is not { IsScalar: true })?.Value;
         foreach (var check in checks)
         {
             var canFailEndpoint = CanCheckFailEndpoint(check, options, scope);
@@ -95,8 +134,7 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             }
         }
 
-        var path = RouteNames.Join(WebApplicationModel.GetPrefix(mapping), TextIntrinsics.ToTemplate(mapping[0]) ?? "{path}");
-        return new(EntryKind.Health, "GET " + path, scope)
+        return new(EntryKind.Health, name, scope)
         {
             MappingCall = mapping,
             Condition = mapping.Condition,
@@ -122,7 +160,7 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
             return options is null ? true : null;
         }
 
-        if (instance.FindMember("Predicate") is not { } predicate)
+        if (instance.FindMember(PredicateName) is not { } predicate)
         {
             return true;
         }

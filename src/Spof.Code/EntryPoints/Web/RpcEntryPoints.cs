@@ -20,7 +20,11 @@ internal static class RpcEntryPoints
             from service in GetMappedClasses(web, "MapGrpcService", services)
             from method in HandlerInvoker.GetPublicMethods(service.Type)
             where IsGrpcMethod(method) || (HasNoBaseClass(service.Type) && !method.Method.IsOverride)
-            select CreateEntryPoint(EntryKind.GrpcMethod, "grpc", service, method, web);
+            let isHealthService = service.Type.FindLibraryType("HealthBase") is not null
+            where !isHealthService || method.Method.Name == "Check"
+            select isHealthService
+                ? CreateHealthEntryPoint(service, method, web)
+                : CreateEntryPoint(EntryKind.GrpcMethod, "grpc", service, method, web);
         List<ProgramEntryPoint> entries = [.. grpcEntries];
 
         var hubEntries =
@@ -68,6 +72,21 @@ internal static class RpcEntryPoints
         HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(owner.Type, scope), method, scope);
         var attributes = method.Method.GetAllAttributes().Concat(owner.Type.GetAttributes());
         return web.CreateEndpoint(category, $"{prefix} {owner.Type.Name}/{method.Method.Name}", scope, owner.Mapping, attributes);
+    }
+
+    private static ProgramEntryPoint CreateHealthEntryPoint(
+        (ClosedType Type, EvaluatedCall? Mapping) service,
+        ClosedMethod check,
+        WebApplicationModel web
+    )
+    {
+        var declaration = check.Method.GetSyntax();
+        var scope = web.Graph.CreateScope(declaration);
+        var callScope = declaration.DescendantTokens().Any(token => token.ValueText == "Service")
+            ? scope.WithMaxStrength(CallDependencyStrength.Unknown, "the requested service may select its checks")
+            : scope;
+        HandlerInvoker.CallWithInjection(HandlerInvoker.CreateInstance(service.Type, scope), check, callScope);
+        return new(EntryKind.Health, $"grpc {service.Type.Name}/{check.Method.Name}", scope) { MappingCall = service.Mapping };
     }
 
     private static ProgramEntryPoint CreateActorEntryPoint(EvaluatedCall registration, CallGraph graph)

@@ -187,7 +187,7 @@ public sealed class CorrectionTests : IDisposable
             {
                 protected override async Task ExecuteAsync(CancellationToken token)
                 {
-                    {{loop}} await new HttpClient().GetStringAsync("https://api.vendor.io");
+                    {{loop}} try { await new HttpClient().GetStringAsync("https://api.vendor.io"); } catch (Exception) { }
                 }
             }
             """;

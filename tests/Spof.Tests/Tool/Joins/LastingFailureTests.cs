@@ -8,6 +8,7 @@ public sealed class LastingFailureTests
     private const string Registration = "builder.Services.AddHostedService<Poller>(); builder.Services.AddHealthChecks();";
 
     private const string Poller = """
+        class Cleaner : BackgroundService { protected override Task ExecuteAsync(CancellationToken stop) => Task.Delay(-1, stop); }
         class Poller(HttpClient http, IConfiguration settings) : BackgroundService
         {
             protected override async Task ExecuteAsync(CancellationToken stop)
@@ -20,6 +21,11 @@ public sealed class LastingFailureTests
     [Theory]
     [InlineData(Registration, """app.MapGet("/", () => 1);""", FindingLevel.Error)]
     [InlineData(Registration, """app.MapHealthChecks("/health");""", FindingLevel.Note)]
+    [InlineData(
+        Registration + "builder.Services.AddHostedService<Cleaner>();",
+        """app.MapHealthChecks("/health");""",
+        FindingLevel.Warning
+    )]
     [InlineData("", """app.MapGet("/", () => 1);""", FindingLevel.Note)]
     public async Task A_loop_that_stops_the_host_is_an_error_if_it_runs_beside_routes(
         string setup,
@@ -105,5 +111,84 @@ public sealed class LastingFailureTests
         );
 
         Assert.Equal(FindingLevel.Warning, (await system.GetFindingAsync("SPOF3016"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("await http.GetAsync(\"a\", stop);", true)]
+    [InlineData("try { await http.GetAsync(\"a\", stop); } catch (Exception) { }", false)]
+    public async Task Every_route_requires_the_server_of_a_loop_that_stops_the_host(string work, bool stopsRoutes)
+    {
+        var system = new SmallSystem()
+            .Deploy("desk", 2, SmallSystem.FormatVariable("Feed", "http://feed"))
+            .Deploy("feed", 1)
+            .AddProgram(
+                "desk",
+                """builder.Services.AddHttpClient("feed", c => c.BaseAddress = new(builder.Configuration["Feed"]!)); builder.Services.AddHostedService<Poller>();""",
+                """app.MapGet("/", () => 1);""",
+                $$"""
+                class Poller(IHttpClientFactory clients) : BackgroundService
+                {
+                    protected override async Task ExecuteAsync(CancellationToken stop)
+                    {
+                        var http = clients.CreateClient("feed");
+                        while (!stop.IsCancellationRequested) { {{work}} }
+                    }
+                }
+                """
+            );
+
+        var findings = (await system.ScanAsync()).Findings;
+
+        Assert.Equal(stopsRoutes, findings.Any(finding => finding.Properties.Cause == nameof(WeaknessKind.UnhandledException)));
+    }
+
+    [Theory]
+    [InlineData("Acme.Chat.ChatClient", "", FindingLevel.Warning)]
+    [InlineData("Acme.Chat.ChatClient", "catch (Acme.Chat.ChatException) { }", null)]
+    [InlineData("Acme.Chat.Formatter", "", null)]
+    public async Task The_client_of_a_missing_package_can_end_the_process(string type, string handler, FindingLevel? level)
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddHostedService<Poller>();",
+            """app.MapGet("/", () => 1);""",
+            $$"""
+            class Poller({{type}} chat) : BackgroundService
+            {
+                protected override async Task ExecuteAsync(CancellationToken stop)
+                {
+                    while (!stop.IsCancellationRequested) try { await chat.Rooms.ListAsync(); } catch (OperationCanceledException) { } {{handler}}
+                }
+            }
+            """
+        );
+
+        Assert.Equal(level, (await system.GetFindingAsync("SPOF5009"))?.Level);
+    }
+
+    [Theory]
+    [InlineData("throw;", true)]
+    [InlineData("", false)]
+    public async Task A_start_that_fails_with_the_client_of_a_missing_package_needs_its_server(string rethrow, bool isNeeded)
+    {
+        var system = new SmallSystem().AddProgram(
+            "desk",
+            "builder.Services.AddHostedService<Link>();",
+            """app.MapGet("/", () => 1);""",
+            $$"""
+            class Link(Acme.ChatClient chat) : IHostedService
+            {
+                public async Task StartAsync(CancellationToken token) { try { await chat.LoginAsync(); } catch (Exception) { {{rethrow}} } }
+                public Task StopAsync(CancellationToken token) => Task.CompletedTask;
+            }
+            """
+        );
+
+        var uses = (await system.ScanAsync())
+            .System.Targets.SelectMany(target => target.Unlinked)
+            .SelectMany(server => server.UsedBy ?? []);
+
+        Assert.Equal(isNeeded, uses.Any());
+        Assert.All(uses, use => Assert.Equal((DependencyStrength.Hard, UsagePhases.Startup), (use.Strength, use.Phase)));
     }
 }

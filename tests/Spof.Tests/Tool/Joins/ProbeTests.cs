@@ -87,6 +87,7 @@ public sealed class ProbeTests
     [InlineData("livenessProbe: { httpGet: { path: /base/well, port: 80 } }", Tagged, "", Needed, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Optional, FindingLevel.Warning)]
     [InlineData(Ready, Tagged, "", Needed, FindingLevel.Note)]
+    [InlineData(Ready, Tagged, "", Needed + """); app.MapGet("/fees", () => 1""", FindingLevel.Warning)]
     [InlineData(Ready, """AddUrlGroup(new Uri(builder.Configuration["Covers"]!))""", "", Optional, FindingLevel.Warning)]
     [InlineData(
         Ready,
