@@ -260,13 +260,27 @@ internal sealed class ProofRunner(
             _warnings.Add($"{dependency.Name} was not tested, because {reason}.");
         }
 
-        var tested = reason is null
-            ? await new DependencyTest(dependency, _predictions[dependency], run, cancellationToken).RunAsync()
-            : [];
+        var tested = reason is null ? await CauseOutagesAsync(dependency, run) : [];
         var untested = predicted.Where(claim =>
             !tested.Exists(other => (other.Program, other.Subject) == (claim.Program, claim.Subject))
         );
         return [.. tested, .. untested.Select(claim => claim with { Reason = reason ?? claim.Reason })];
+    }
+
+    /// <summary>Background work is tested first, because the first outage may end it.</summary>
+    private async Task<List<Claim>> CauseOutagesAsync(PlannedDependency dependency, RunContext run)
+    {
+        var claims = new List<Claim>();
+        foreach (var program in run.TestBed.Programs.Where(program => !program.HasExited && program.Plan.Calls(dependency)))
+        {
+            var test = new BackgroundWorkTest(dependency, program, run, cancellationToken);
+            claims.AddRange(await test.RunAsync(plan.System.CodeFindings) is { } claim ? [claim] : []);
+        }
+
+        var predictions = claims.Exists(claim => claim is { Verdict: ClaimVerdict.Confirmed, Outcome.HasExited: true })
+            ? new(plan, dependency, expectsCrashes: true)
+            : _predictions[dependency];
+        return [.. claims, .. await new DependencyTest(dependency, predictions, run, cancellationToken).RunAsync()];
     }
 
     private static string? FindRelayProblem(PlannedDependency dependency, TestBed testBed)

@@ -21,10 +21,15 @@ internal sealed class ScanPredictions
     private readonly FailureSimulationResult _refused;
     private readonly FailureSimulationResult _silent;
 
-    public ScanPredictions(ProofPlan plan, PlannedDependency dependency)
+    /// <param name="plan">The plan.</param>
+    /// <param name="dependency">The unavailable dependency.</param>
+    /// <param name="expectsCrashes">True if background work that ends its process runs often enough to meet each outage.</param>
+    public ScanPredictions(ProofPlan plan, PlannedDependency dependency, bool expectsCrashes = false)
     {
         _dependency = dependency;
-        _target = plan.Target with { Dependencies = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform) };
+        var localCalls = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform);
+        var surviving = plan.Target with { Dependencies = localCalls.RemoveAll(IsCrash) };
+        _target = expectsCrashes ? plan.Target with { Dependencies = localCalls } : surviving;
         _services = new(_target);
         _databasesWithoutRetries =
         [
@@ -32,10 +37,14 @@ internal sealed class ScanPredictions
                 f is { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true, Caveat: null }
             ),
         ];
-        var system = plan.System with { Targets = [_target] };
-        FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];
-        _refused = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Refused, fixIds: []);
-        _silent = FailureSimulator.SimulateFailure(system, _target.Id, failed, FailureMode.Silent, fixIds: []);
+        _refused = Simulate(_target, FailureMode.Refused);
+        _silent = Simulate(surviving, FailureMode.Silent);
+
+        FailureSimulationResult Simulate(DeploymentTarget target, FailureMode mode)
+        {
+            FailedNode[] failed = [.. dependency.ComponentIds.Select(id => new FailedNode(id))];
+            return FailureSimulator.SimulateFailure(plan.System with { Targets = [target] }, target.Id, failed, mode, fixIds: []);
+        }
     }
 
     /// <summary>Returns the prediction for a route or health check. For a route that the scan did not find, it is unknown.</summary>
@@ -119,13 +128,21 @@ internal sealed class ScanPredictions
                 need.Level == DependencyStrength.Start
                 && program.DependenciesByClient.GetValueOrDefault(need.Dependency) == _dependency
             );
-        var isUnknown = connectsOnFirstUse || calls.Exists(call => call.Strength == DependencyStrength.Unknown);
+        var isUnknown =
+            connectsOnFirstUse
+            || GetCalls(program).Any(IsCrash)
+            || calls.Exists(call => call.Strength == DependencyStrength.Unknown);
         return (isUnknown ? Prediction.Unknown : Prediction.Works, FindClient(program));
     }
 
     /// <summary>Returns whether a program recovers after its connections were closed, with the client that decides it.</summary>
     public (Prediction Prediction, SourcePosition? At) PredictRecovery(PlannedProgram program)
     {
+        if (GetCalls(program).FirstOrDefault(IsCrash) is { } crash)
+        {
+            return (Prediction.Fails, crash.Evidence.FirstOrDefault()?.At);
+        }
+
         var recoveries = _refused.Recoveries.Where(recovery => recovery.CallerId == program.ComponentId).ToList();
         if (recoveries.SelectMany(r => r.Delays).FirstOrDefault(d => d.After == RecoveryTrigger.Disconnect) is { } delay)
         {
@@ -137,9 +154,10 @@ internal sealed class ScanPredictions
     }
 
     /// <summary>Returns true for the effects of probes, init containers and the like, which a local run does not have.</summary>
-    private static bool IsCausedByPlatform(Dependency call) =>
-        call.Mechanism is not null
-        || call.Weakness?.Kind is WeaknessKind.Liveness or WeaknessKind.ReadinessOfOptional or WeaknessKind.ReadinessOfSome;
+    private static bool IsCausedByPlatform(Dependency call) => call.Mechanism is not null || call.Weakness is { IsProbe: true };
+
+    private static bool IsCrash(Dependency call) =>
+        call.CodeDependencyIds.Any(id => id.EndsWith(CodeDependency.CrashIdSuffix, StringComparison.Ordinal));
 
     /// <summary>Predicts an entry that is not in the dependency graph, such as a health check, from its own calls.</summary>
     private static RoutePrediction PredictFromCode(PlannedProgram program, ProgramEntry entry, ProgramEntryDependency? call)
@@ -177,7 +195,7 @@ internal sealed class ScanPredictions
             finding.NodeId == client.Id || client.Evidence.Select(GetLine).Intersect(finding.Evidence.Select(GetLine)).Any()
         );
 
-    private static (string Path, int Line) GetLine(Evidence evidence) => (evidence.At.Path, evidence.At.Line);
+    public static (string Path, int Line) GetLine(Evidence evidence) => (evidence.At.Path, evidence.At.Line);
 
     private IEnumerable<RouteOutcome> GetRoutes(PlannedProgram program, bool isSilent) =>
         (isSilent ? _silent : _refused).Services.Where(s => s.Service.Id == program.ComponentId).SelectMany(s => s.Routes);
