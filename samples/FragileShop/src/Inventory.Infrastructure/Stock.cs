@@ -86,4 +86,10 @@ public sealed class Stock(NpgsqlDataSource database)
         await using var reader = await query.ExecuteReaderAsync(cancellation);
         return await reader.ReadAsync(cancellation) ? new Reservation(orderId, reader.GetFieldValue<DateOnly>(0)) : null;
     }
+
+    public async Task<long> CountSoldOutAsync(CancellationToken cancellation)
+    {
+        await using var query = database.CreateCommand("SELECT count(*) FROM inventory.stock WHERE quantity = 0");
+        return (long)(await query.ExecuteScalarAsync(cancellation))!;
+    }
 }

@@ -7,6 +7,7 @@ var database = Environment.GetEnvironmentVariable("INVENTORY_DATABASE")
     ?? throw new InvalidOperationException("INVENTORY_DATABASE is not set.");
 
 builder.Services.AddStock(database);
+builder.Services.AddHostedService<SoldOutWatch>();
 builder.Services.AddHealthChecks();
 builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(30));
 
