@@ -188,7 +188,7 @@ SCENARIOS = {
     "third-party-refuses": Scenario("SPOF3001", "ThirdParty", [], functools.partial(refuse_connections, **PAYMENTS), "refused"),
     "loop-stops-host": Scenario("SPOF5009", "PollingLoop", [], interrupt_polling, "exited"),
     "loop-ends": Scenario("SPOF5010", "DroppedLoop", [], interrupt_polling, "before the outage"),
-    "timer-crashes": Scenario("SPOF5009", "TimerCallback", [], interrupt_polling, "exited"),
+    "timer-crashes": Scenario("SPOF5009", "PollingTimer", [], interrupt_polling, "exited"),
     "fallback-misses": Scenario("SPOF3001", "RefitFallback", [], call_without_server, "ApiRequestException"),
 }
 

@@ -49,7 +49,7 @@ internal sealed record LoggerSource(string Expression, IReadOnlyList<SourceChang
         };
         var isCreatedByHand = CallSearch
             .FindMentions(service.Name, context.Application, context.CancellationToken)
-            .Any(mention => mention.Parent is not TypeArgumentListSyntax);
+            .Any(mention => mention.Parent is not (TypeArgumentListSyntax or MemberAccessExpressionSyntax));
         return new(name, [injection, .. imports])
         {
             UnsafeReason =

@@ -22,7 +22,7 @@ var app = args[0] switch
     nameof(FixedAddress) => FixedAddress.CreateApp(builder),
     nameof(PollingLoop) => PollingLoop.CreateApp(builder),
     nameof(DroppedLoop) => DroppedLoop.CreateApp(builder),
-    nameof(TimerCallback) => TimerCallback.CreateApp(builder),
+    nameof(PollingTimer) => PollingTimer.CreateApp(builder),
     nameof(RefitFallback) => RefitFallback.CreateApp(builder),
     _ => throw new ArgumentException($"Unknown scenario '{args[0]}'."),
 };

@@ -1,7 +1,7 @@
 namespace FixesUnderFailure;
 
 /// <summary>SPOF5009: the asynchronous callback of a timer calls a server.</summary>
-public static class TimerCallback
+public static class PollingTimer
 {
     public static WebApplication CreateApp(WebApplicationBuilder builder)
     {
