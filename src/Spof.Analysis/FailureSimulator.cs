@@ -126,7 +126,7 @@ public static class FailureSimulator
         SystemModel system,
         DeploymentTarget target,
         IEnumerable<string> nodeOrDomainIds
-    ) => [.. nodeOrDomainIds.SelectMany(new FixCatalog(new TargetIndex(target), system.Projects).GetFixes).Select(f => f.Id)];
+    ) => [.. nodeOrDomainIds.SelectMany(new FixCatalog(new TargetIndex(target), system).GetFixes).Select(f => f.Id)];
 
     /// <summary>
     /// Returns true if all advice in a stored result can be simulated. A damaged result, or one written by another version, can
@@ -148,7 +148,7 @@ public static class FailureSimulator
 
     private static DeploymentTarget ApplyFixes(SystemModel system, TargetIndex originalIndex, IReadOnlyList<string> fixIds)
     {
-        var catalog = new FixCatalog(originalIndex, system.Projects);
+        var catalog = new FixCatalog(originalIndex, system);
         return fixIds.Aggregate(originalIndex.Target, (changed, id) => catalog.GetFixById(id).Apply(changed));
     }
 

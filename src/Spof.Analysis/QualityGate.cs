@@ -5,7 +5,16 @@ namespace Spof.Analysis;
 /// <summary>The pass or fail decision for a scan.</summary>
 /// <param name="Outcome">The decision.</param>
 /// <param name="Reason">The explanation that is written as the last line on stderr.</param>
-public sealed record GateResult(GateOutcome Outcome, string Reason);
+public sealed record GateResult(GateOutcome Outcome, string Reason)
+{
+    private const string InconclusiveLabel = "inconclusive: ";
+
+    /// <summary>The <see cref="Reason"/> without the label that <see cref="CreateInconclusive"/> adds.</summary>
+    internal string Cause =>
+        Reason.StartsWith(InconclusiveLabel, StringComparison.Ordinal) ? Reason[InconclusiveLabel.Length..] : Reason;
+
+    internal static GateResult CreateInconclusive(string cause) => new(GateOutcome.Inconclusive, InconclusiveLabel + cause);
+}
 
 /// <summary>Decides whether a finished scan passes.</summary>
 public static class QualityGate
@@ -47,7 +56,7 @@ public static class QualityGate
         // An input that crashed its reader may contain anything, so this check comes before the one for "nothing to analyze".
         if (failOn != FindingLevel.None && FindNewGap(assessment, CoverageGapScope.AllResults) is { } unfinished)
         {
-            return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {unfinished}");
+            return GateResult.CreateInconclusive(unfinished);
         }
 
         var analyzedTargets = assessment.System.AnalyzedTargets.ToArray();
@@ -58,7 +67,7 @@ public static class QualityGate
             && (strict || emptyReason is not null || assessment.Changes?.Broken.Contains(missing) == true)
         )
         {
-            return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {CoverageGap.DescribeMissingInput(missing)}");
+            return GateResult.CreateInconclusive(CoverageGap.DescribeMissingInput(missing));
         }
 
         if (emptyReason is { } reason)
@@ -145,7 +154,7 @@ public static class QualityGate
 
         if (FindInconclusiveReason(assessment, activeFindings) is { } inconclusiveReason)
         {
-            return new GateResult(GateOutcome.Inconclusive, $"inconclusive: {inconclusiveReason}");
+            return GateResult.CreateInconclusive(inconclusiveReason);
         }
 
         var skippedChecks = assessment.Changes?.SkippedChecks ?? [];
@@ -154,7 +163,7 @@ public static class QualityGate
             return new GateResult(GateOutcome.Inconclusive, "the baseline is too old for some checks (--strict)");
         }
 
-        var gapSuffix = assessment.Changes?.KnownGaps is [var known, ..] ? $"; as before, {known}" : "";
+        var gapSuffix = assessment.Changes?.KnownGaps is [var known, ..] ? $"; as before, {known.Reason}" : "";
         var baselineSuffix = hasBaseline ? " compared with the baseline" : "";
         var ageSuffix = skippedChecks.IsEmpty ? "" : ", which is too old for some checks";
         return new GateResult(
@@ -202,7 +211,7 @@ public static class QualityGate
     public static string? FindInconclusiveCause(Assessment assessment) =>
         Decide(assessment, FindingLevel.Error, strict: false, enforceSlos: false, requestedProject: null)
             is { Outcome: GateOutcome.Inconclusive } result
-            ? result.Reason.Replace("inconclusive: ", "", StringComparison.Ordinal)
+            ? result.Cause
             : null;
 
     private static bool IsCertainInstanceFailure(Finding finding) =>
@@ -217,9 +226,9 @@ public static class QualityGate
         CoverageGap
             .FindAll(assessment)
             .Where(gap => gap.Scope == scope)
-            .Select(gap => gap.Reason)
-            .Except(assessment.Changes?.KnownGaps ?? [])
-            .FirstOrDefault();
+            .ExceptBy((assessment.Changes?.KnownGaps ?? []).Select(known => known.Id), gap => gap.Id)
+            .FirstOrDefault()
+            ?.Reason;
 
     private static IEnumerable<string> DescribeFailures(
         Finding[] activeFindings,

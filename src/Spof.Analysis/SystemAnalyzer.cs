@@ -4,7 +4,6 @@ using Spof.Analysis.Findings;
 using Spof.Analysis.Graphs;
 using Spof.Analysis.Ranking;
 using Spof.Analysis.Recommendations;
-using Spof.Analysis.Rules;
 using Spof.Shared;
 
 namespace Spof.Analysis;
@@ -22,7 +21,7 @@ public static class SystemAnalyzer
     /// <exception cref="OperationCanceledException"><paramref name="cancellation"/> was canceled.</exception>
     public static Assessment Analyze(SystemModel system, AnalysisOptions options, CancellationToken cancellation) =>
         InternalErrors.RunPhase("analyzing the system", () =>
-            CheckedInLocations.Apply(AnalyzeTargets(RefineCodeFindings(system, rules: []), options, cancellation))
+            AnalyzeTargets(RefineCodeFindings(system, rules: []), options, cancellation)
         );
 
     /// <summary>
@@ -65,9 +64,8 @@ public static class SystemAnalyzer
             )
             .ToArray();
         var answers = new PremiseAnswers(system.PremiseSettings);
-        var ranked = FailureModeRanking.Apply(
-            new() { System = system, Findings = SystemFindings.FindInSystem(system, targets, answers) }
-        );
+        var found = new SystemFindings(system, targets, answers);
+        var ranked = FailureModeRanking.Apply(new() { System = system, Findings = found.All });
         var findings = ranked.Findings;
         TargetAssessment[] targetAssessments = [.. targets.Select(t => AttachAdvice(t, system, findings, options, cancellation))];
         var premises = ranked.AnalyzedFindings.SelectMany(finding => PremiseFinder.List(ranked, finding));
@@ -79,10 +77,7 @@ public static class SystemAnalyzer
                 Remarks = system.Remarks.AddRange(system.Repositories.IsEmpty ? answers.DescribeUnused(premises) : []),
             },
             Targets = [.. targetAssessments],
-            Findings =
-            [
-                .. findings.Select(f => Messages.Complete(AttachAdvice(f, targetAssessments))).Select(contradictions.Add),
-            ],
+            Findings = [.. findings.Select(f => AttachAdvice(found.Complete(f, contradictions), targetAssessments))],
         };
     }
 
@@ -95,7 +90,7 @@ public static class SystemAnalyzer
     {
         var withSeverities = assessment with
         {
-            Findings = [.. assessment.Findings.Select(f => SeverityPolicy.ApplySettings(f, settings.Rules))],
+            Findings = [.. assessment.Findings.Select(f => ApplyRuleSettings(f, settings.Rules))],
         };
         var withSuppressions = ManifestSuppressions.Apply(withSeverities);
         var withAcceptances = RiskAcceptance.Apply(withSuppressions, risks, today);
@@ -134,16 +129,16 @@ public static class SystemAnalyzer
     {
         var target = assessment.System.Targets.FirstOrDefault(t => t.Id == targetId)
             ?? throw new ArgumentException($"There is no target '{targetId}'.", nameof(targetId));
-        var adviser = new FixAdvisor(
-            new TargetIndex(target),
-            assessment.System.Projects,
-            assessment.Findings,
-            prices,
-            cancellation
-        );
+        var adviser = new FixAdvisor(new TargetIndex(target), assessment.System, assessment.Findings, prices, cancellation);
         var advice = adviser.GetAdvice(FindExistingAdvice(assessment, target));
         return (advice, budget is { } b ? adviser.CreatePlan(b, advice) : null);
     }
+
+    /// <summary>Returns a finding with the level of the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
+    internal static Finding ApplyRuleSettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
+        SeverityPolicy.FindSetting(finding.RuleId, rules) is { } setting
+            ? FindingDecider.Decide(finding, finding.Status with { Setting = setting })
+            : finding;
 
     /// <summary>Returns the advice that the scan already computed for a target, or null if it computed none.</summary>
     private static ImmutableArray<Advice>? FindExistingAdvice(Assessment assessment, DeploymentTarget target)
@@ -186,7 +181,7 @@ public static class SystemAnalyzer
             };
         }
 
-        var adviser = new FixAdvisor(index, system.Projects, findings, PriceList.Default, cancellation);
+        var adviser = new FixAdvisor(index, system, findings, PriceList.Default, cancellation);
         return assessment with
         {
             Advice = adviser.GetAdvice(),
@@ -194,7 +189,7 @@ public static class SystemAnalyzer
         };
     }
 
-    /// <summary>Links a finding to the best advice that resolves it, and uses the text of that advice as its fix.</summary>
+    /// <summary>Links a finding to the best advice that resolves it.</summary>
     private static Finding AttachAdvice(Finding finding, TargetAssessment[] targetAssessments)
     {
         if (!FixAdvisor.IsFixable(finding))
@@ -214,13 +209,6 @@ public static class SystemAnalyzer
             return finding;
         }
 
-        var remedy = finding.Remedy with { Change = best.Text, Caution = null };
-        return finding with
-        {
-            Advice = best.Id,
-            Remedy = remedy
-                .AddCaution(best.Caution)
-                .AddCaution(finding.Properties.GetValueOrDefault(OverloadRule.OverloadsProperty)),
-        };
+        return FindingDecider.Decide(finding, finding.Status with { Advice = best.Id });
     }
 }

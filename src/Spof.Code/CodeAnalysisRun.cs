@@ -604,6 +604,12 @@ internal sealed class CodeAnalysisRun
                         d with
                         {
                             IsOfOwnEndpoints = project.EntryPointAnalysis.DependenciesOfOwnEndpoints.Contains(d.Id),
+                            ClientIds =
+                            [
+                                .. d.ClientIds.Union(
+                                    project.EntryPointAnalysis.ContextsByDependencyId.GetValueOrDefault(d.Id, [])
+                                ),
+                            ],
                         }
                     ),
             ],

@@ -88,9 +88,9 @@ internal sealed class EditSelector(Assessment assessment)
             .MaxBy(entry => SpofAnalyzers.Code.HealthPath.IsLivenessPath(entry.Name))
             ?.At?.At;
 
-    /// <summary>One line can have findings about several clients. The message of a conditional finding starts with its condition.</summary>
+    /// <summary>One line can have findings about several clients.</summary>
     private static bool IsSameClient(CodeFinding code, Finding finding) =>
-        finding.Condition is null ? code.Message == finding.Message : code.Properties.ClientName == finding.Properties.ClientName;
+        code.NodeId == finding.NodeId && code.Properties.ClientName == finding.Properties.ClientName;
 
     /// <summary>A second instance of a data store is a second store, unless a provider replicates it.</summary>
     private static bool CanRunTwice(Component component) =>

@@ -286,7 +286,7 @@ internal sealed class FindingFixer(EditedSystem start, Finding finding, FixOptio
     private async Task<ProposedEdit?> ProposeRemovalAsync(EditedSystem system, ScaleOutObstacle obstacle)
     {
         if (
-            obstacle is not { RuleId: { } ruleId, Refusal.At: { } at }
+            obstacle is not { RuleId: { } ruleId, Blocker.At: { } at }
             || await system.ProposeCodeFixAsync([new(ruleId, at)], earlier: [], cancellationToken) is not { } edit
         )
         {

@@ -24,6 +24,11 @@ internal sealed class FindingIndex(Assessment assessment)
     public Finding? FindSame(Finding finding) =>
         ByKey[FindingKey.From(finding)]
             .FirstOrDefault(other =>
-                finding.TargetId is null ? other.Message == finding.Message : other.Fingerprint == finding.Fingerprint
+                finding.TargetId is null ? IsSameCode(other, finding) : other.Fingerprint == finding.Fingerprint
             );
+
+    /// <summary>An edit elsewhere keeps the text of a line. One in the same line keeps the problem.</summary>
+    private static bool IsSameCode(Finding one, Finding other) =>
+        one.Chain[0].At.Path == other.Chain[0].At.Path
+        && (one.Chain[0].Text == other.Chain[0].Text || one.Problem == other.Problem);
 }

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Analysis.Rules;
 using Spof.Shared;
 
@@ -47,11 +48,12 @@ internal static class ManifestSuppressions
                 .SelectMany(f => f.Properties.GetValueOrDefault(ResourceCheckRule.OtherScannersProperty, "").Split(' '))
                 .Concat(finding.EquivalentChecks);
             var otherScannerSuppression = Array.Find(suppressions, s => s.Stated is null && equivalentChecks.Contains(s.Check));
-            return finding with
+            var status = finding.Status with
             {
                 Stated = finding.Stated ?? Array.Find(suppressions, s => s.Check == finding.RuleId)?.Stated,
                 AcceptedElsewhere = otherScannerSuppression is { } other ? new(other.Check, other.At) : null,
             };
+            return FindingDecider.Decide(finding, status);
         }
 
         Suppression[] FindSuppressions(Finding finding)

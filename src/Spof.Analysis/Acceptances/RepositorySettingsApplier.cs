@@ -54,7 +54,7 @@ internal static class RepositorySettingsApplier
             }
 
             var affectsOnlyOwnEntryPoints = finding.Stops.All(id => repositoryByEntryPoint[id] == repository);
-            return affectsOnlyOwnEntryPoints ? SeverityPolicy.ApplySettings(finding, severities) : finding;
+            return affectsOnlyOwnEntryPoints ? SystemAnalyzer.ApplyRuleSettings(finding, severities) : finding;
         }
     }
 }

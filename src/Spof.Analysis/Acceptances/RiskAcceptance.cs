@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Analysis.Acceptances;
@@ -5,12 +6,6 @@ namespace Spof.Analysis.Acceptances;
 /// <summary>Marks the findings whose risk was accepted. They stay in the result and reopen when the acceptance expires.</summary>
 internal static class RiskAcceptance
 {
-    /// <summary>
-    /// The number of days after expiry during which a finding is at most a warning, so that a build does not break without
-    /// notice.
-    /// </summary>
-    private const int GraceDays = 14;
-
     /// <summary>The key used in place of a target ID for code findings that belong to no target.</summary>
     private const string NoTargetKey = "";
 
@@ -246,28 +241,18 @@ internal static class RiskAcceptance
         var state = daysOverdue switch
         {
             <= 0 => AcceptanceState.Accepted,
-            <= GraceDays => AcceptanceState.Grace,
+            <= SeverityPolicy.GraceDays => AcceptanceState.Grace,
             _ => AcceptanceState.Expired,
         };
         return ApplyAcceptance(
             finding,
             new(state, entry.Owner, entry.Reason, entry.ExpiryDate, entry.Ticket, entry.Location)
             {
-                ExpiresSoon = daysOverdue is <= 0 and > -GraceDays,
+                ExpiresSoon = daysOverdue is <= 0 and > -SeverityPolicy.GraceDays,
             }
         );
     }
 
-    private static Finding ApplyAcceptance(Finding finding, Acceptance acceptance)
-    {
-        var accepted = finding with
-        {
-            Acceptance = acceptance,
-            Message =
-                acceptance.State == AcceptanceState.Accepted
-                    ? finding.Message
-                    : Findings.Messages.Shorten($"{finding.Message} Its acceptance expired on {acceptance.Until:yyyy-MM-dd}."),
-        };
-        return acceptance.State == AcceptanceState.Grace ? SeverityPolicy.ApplyGracePeriod(accepted, GraceDays) : accepted;
-    }
+    private static Finding ApplyAcceptance(Finding finding, Acceptance acceptance) =>
+        FindingDecider.Decide(finding, finding.Status with { Acceptance = acceptance });
 }

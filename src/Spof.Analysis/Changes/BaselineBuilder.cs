@@ -23,7 +23,7 @@ public static class BaselineBuilder
             .Gaps.Where(g => g is { IsError: true, Subject: not GapSubject.Packages })
             .Select(g => g.At.Path)
             .Distinct();
-        var unreadInputReasons = GetUnreadInputs(system).Select(g => g.Reason).Distinct();
+        var unreadInputIds = GetUnreadInputs(system).Select(g => g.Id).Order(StringComparer.Ordinal);
         return new(
             findings,
             [.. entryPoints],
@@ -31,7 +31,7 @@ public static class BaselineBuilder
             [.. components],
             [.. unresolvedAddresses],
             [.. pathsWithErrors],
-            [.. unreadInputReasons]
+            [.. unreadInputIds]
         )
         {
             Source = assessment,
@@ -47,6 +47,20 @@ public static class BaselineBuilder
             Gaps = [.. CoverageGap.FindAll(assessment).Select(gap => gap.Id).Distinct()],
             UnreadHashes = [.. GetUnreadInputs(system).Select(gap => gap.ContentHash).OfType<string>().Distinct()],
         };
+    }
+
+    /// <summary>Returns the unread inputs of a system beyond those that a baseline has.</summary>
+    public static List<Gap> FindNewUnreadInputs(this Baseline baseline, SystemModel system)
+    {
+        var known = baseline.Unread.ToLookup(id => id);
+        return
+        [
+            .. GetUnreadInputs(system)
+                .Where(gap => !baseline.UnreadReasons.Contains(gap.Reason))
+                .OrderByDescending(gap => baseline.UnreadHashes?.Contains(gap.ContentHash!))
+                .GroupBy(gap => gap.Id)
+                .SelectMany(same => same.Skip(known[same.Key].Count())),
+        ];
     }
 
     /// <summary>Returns the gaps for unread inputs that may declare a component.</summary>

@@ -157,9 +157,8 @@ public sealed class BaselineComparison
         var hasError = changeAssessment.UnacceptedFindings.Any(f => f.Level == FindingLevel.Error);
         var harmful = changes
             .Where(change => !hasError && newOrWorseFingerprints.Contains(change.Now!.Fingerprint))
-            .Select(change => (change.Now!.Level, Finding: SeverityPolicy.ApplyChange(change.Now)))
-            .Where(item => item.Finding.Level > item.Level)
-            .Select(item => item.Finding)
+            .Select(change => ComparedFindings.MarkAsAdded(change.Now!))
+            .Where(finding => finding.Status.IsAddedHarm)
             .DistinctBy(finding => finding.Fingerprint)
             .ToDictionary(finding => finding.Fingerprint);
         changes = changes.ConvertAll(change =>
@@ -183,15 +182,7 @@ public sealed class BaselineComparison
         }
 
         var markedFindings = _current.Findings.Select(f =>
-            IsCoveredByBaseline(f)
-                ? f with
-                {
-                    IsInBaseline = true,
-                }
-                : harmful.GetValueOrDefault(f.Fingerprint, f with { Level = PremisePolicy.GetLevelOfChange(f) }) with
-                {
-                    IsInBaseline = false,
-                }
+            ComparedFindings.Mark(harmful.GetValueOrDefault(f.Fingerprint, f), IsCoveredByBaseline(f))
         );
         return _current with
         {
@@ -204,7 +195,10 @@ public sealed class BaselineComparison
                 Broken = newErrorGaps,
                 KnownGaps =
                 [
-                    .. CoverageGap.FindAll(_current).IntersectBy(_baseline.Gaps, gap => gap.Id).Select(gap => gap.Reason),
+                    .. CoverageGap
+                        .FindAll(_current)
+                        .IntersectBy(_baseline.Gaps, gap => gap.Id)
+                        .Select(gap => new KnownGap(gap.Id, gap.Reason)),
                 ],
                 UnreadEdits =
                 [
@@ -231,9 +225,8 @@ public sealed class BaselineComparison
     /// </summary>
     private IEnumerable<Gap> FindMissingRequiredValues(bool isFindingGone)
     {
-        var isKnown = _current
-            .System.Gaps.Where(gap => gap.IsRequiredValue)
-            .ToLookup(gap => _baseline.Unread.Contains(gap.Reason));
+        var added = _baseline.FindNewUnreadInputs(_current.System);
+        var isKnown = _current.System.Gaps.Where(gap => gap.IsRequiredValue).ToLookup(gap => !added.Contains(gap));
         var mayBeSupplied =
             isKnown[true].Any() && !isFindingGone && CountFacts(BaselineBuilder.Build(_current)) >= CountFacts(_baseline);
         return mayBeSupplied ? [] : isKnown[false];

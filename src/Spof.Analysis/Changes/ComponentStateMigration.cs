@@ -52,7 +52,7 @@ internal static class ComponentStateMigration
     private static IEnumerable<Finding> FindStores(Assessment now, Func<DeploymentTarget, Component, bool> isSelected)
     {
         var stores = now.AnalyzedFindings.Where(finding => finding.RuleId == RuleIds.CriticalState).ToList();
-        var state = new CriticalStateFinder(now.System.Projects);
+        var state = new ComponentProjects(now.System.Projects);
         var projectIds =
             from target in stores.Count == 0 ? [] : now.System.AnalyzedTargets
             from component in target.Components

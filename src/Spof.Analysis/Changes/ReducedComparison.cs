@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Changes;
 
 /// <summary>
@@ -29,26 +31,17 @@ public static class ReducedComparison
             .ToDictionary(finding => finding.Fingerprint, StringComparer.Ordinal);
         var markedFindings = full.Findings.Select(f =>
             newOrWorse.TryGetValue(f.Fingerprint, out var changed)
-                ? changed with
-                {
-                    Level = PremisePolicy.GetLevelOfChange(changed),
-                    IsInBaseline = false,
-                }
-                : f with
-                {
-                    IsInBaseline = IsCoveredByBaseline(f),
-                }
+                ? ComparedFindings.Mark(changed, isInBaseline: false)
+                : FindingDecider.Decide(f, f.Status with { IsInBaseline = IsCoveredByBaseline(f) })
         );
-        var newGapIds = CoverageGap
-            .FindAll(reduced)
-            .ExceptBy(reduced.Changes!.KnownGaps, gap => gap.Reason)
-            .Select(gap => gap.Id);
+        var knownIds = reduced.Changes!.KnownGaps.Select(gap => gap.Id).ToHashSet();
+        var newGapIds = CoverageGap.FindAll(reduced).Select(gap => gap.Id).Except(knownIds);
 
         // A part of the full scan that did not finish may hide a new finding, so only the baseline itself can excuse it.
         var knownGaps = CoverageGap
             .FindAll(full)
             .ExceptBy(newGapIds, gap => gap.Id)
-            .Where(gap => gap.Scope != CoverageGapScope.AllResults || reduced.Changes.KnownGaps.Contains(gap.Reason));
+            .Where(gap => gap.Scope != CoverageGapScope.AllResults || knownIds.Contains(gap.Id));
         return full with
         {
             Findings =
@@ -61,7 +54,7 @@ public static class ReducedComparison
             Changes = reduced.Changes with
             {
                 Findings = changes,
-                KnownGaps = [.. knownGaps.Select(gap => gap.Reason)],
+                KnownGaps = [.. knownGaps.Select(gap => new KnownGap(gap.Id, gap.Reason))],
                 KnownBefore = full.System.Coverage.Share < reduced.Changes.KnownBefore ? reduced.Changes.KnownBefore : null,
             },
         };
@@ -99,7 +92,7 @@ public static class ReducedComparison
 
             var match = byFingerprint[now.Fingerprint].Concat(byLine[GetLineKey(now)]).FirstOrDefault();
             var isRaised = change.Kind <= FindingChangeKind.Worse && now.Level > match?.Level;
-            return match is null ? null : change with { Now = isRaised ? SeverityPolicy.ApplyChange(match) : match };
+            return match is null ? null : change with { Now = isRaised ? ComparedFindings.MarkAsAdded(match) : match };
         }
 
         static (string, string?, string?) GetLineKey(Finding finding) =>

@@ -25,7 +25,7 @@ internal sealed class SystemDiff
                 .SelectMany(t => t.UnresolvedAddresses)
                 .ExceptBy(before.Unresolved.SelectMany(GetRequiredAndOptionalForms), a => a.Facts),
         ];
-        NewUnreadInput = BaselineBuilder.GetUnreadInputs(system).ExceptBy(before.Unread, g => g.Reason).FirstOrDefault();
+        NewUnreadInput = before.FindNewUnreadInputs(system).FirstOrDefault();
 
         // An address is not new if it was required in the baseline and is now optional.
         static BaselineAddress[] GetRequiredAndOptionalForms(BaselineAddress address) =>

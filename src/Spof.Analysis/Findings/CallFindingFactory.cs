@@ -40,7 +40,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
     /// <param name="message">The description of the problem.</param>
     /// <param name="fix">The description of the fix.</param>
     /// <param name="hops">The calls on the path, from the outermost to the innermost.</param>
-    public Finding CreateFinding(
+    public SystemViolation CreateViolation(
         string ruleId,
         bool isProven,
         int component,
@@ -54,11 +54,11 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
         var node = _index.Components[component];
         var basis = hops.Max(hop => hop.Dependency.Evidence.GetBasis());
         var verdict = isProven ? OutageCertainty.Certain : OutageCertainty.Possible;
-        return new FindingDraft
+        return new SystemViolation(analysis)
         {
             RuleId = ruleId,
             Severity = new(FindingEffect.ReducedAvailability),
-            Message = message,
+            Problem = message,
             NodeId = node.Id,
             NodeName = GetServiceName(component),
             EntryPoints = entryPoints,
@@ -73,7 +73,7 @@ internal sealed class CallFindingFactory(TargetAnalysis analysis)
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("entryPoints", string.Join(' ', entryPoints.Take(MaxListedEntryPoints).Select(e => e.Id)))
                 .Add(EntryPointCountProperty, entryPoints.Count.ToString(CultureInfo.InvariantCulture)),
-        }.ToFinding(analysis);
+        };
     }
 
     public static string FormatNumber(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);

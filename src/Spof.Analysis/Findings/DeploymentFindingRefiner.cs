@@ -219,7 +219,6 @@ internal static class DeploymentFindingRefiner
         }
 
         var path = deferred.SharedPath;
-        var message = new RuleMessage(deferred.Problem, deferred.Finding.Consequence, deferred.Action);
         if (deferred.Connection is { } connection && setting is not null)
         {
             // The connection string is not in the scanned files, so keep the result from the code alone.
@@ -228,7 +227,7 @@ internal static class DeploymentFindingRefiner
                 return path is null ? reportedFinding : AddMitigation(reportedFinding, path: "", program);
             }
 
-            (reportedFinding, message) = AnalyzeConnectionString(deferred, connection, text, setting) ?? (null!, message);
+            reportedFinding = AnalyzeConnectionString(deferred, connection, text, setting);
             path = path is null ? null : ConnectionKeywords.Parse(text)?.GetFirstValue("datasource", "filename") ?? path;
         }
 
@@ -257,15 +256,10 @@ internal static class DeploymentFindingRefiner
             return reportedFinding;
         }
 
-        message = message with { Consequence = $"'{component.Name}' runs {instances} replicas: {consequence}." };
-        return finding with
-        {
-            IsReplicated = true,
-            Message = message.Format(keepsConsequence: true),
-            Statement = message.FormatStatement(),
-            Consequence = message.Consequence,
-            Evidence = finding.Evidence.Add(component.Evidence[0]),
-        };
+        var replicated = finding with { IsReplicated = true, Evidence = finding.Evidence.Add(component.Evidence[0]) };
+        return replicated.WithText(
+            new(finding.Problem, $"'{component.Name}' runs {instances} replicas: {consequence}.", finding.Action)
+        );
     }
 
     private static bool AreKeysSharedByPlatform(CodeFinding finding, ProgramDeployment program) =>
@@ -397,7 +391,7 @@ internal static class DeploymentFindingRefiner
     private static (string Key, string Value) ToKeyValuePair(Setting variable) =>
         (variable.Key, variable.RawConnectionString ?? variable.Display);
 
-    private static (CodeFinding, RuleMessage)? AnalyzeConnectionString(
+    private static CodeFinding? AnalyzeConnectionString(
         DeferredFinding deferred,
         DeferredConnection connection,
         string connectionString,
@@ -421,17 +415,13 @@ internal static class DeploymentFindingRefiner
         var nodeId = result.Host is null ? finding.NodeId : NodeId.FormatHost(result.Host);
         var caveat =
             use.Check == ConnectionCheck.SingleRedisHost ? "the system rules rate the servers of a deployment" : result.Caveat;
-        var message = RuleMessage.Create(connection.MessageFormat, result.Arguments);
         var deployed = SeverityPolicy.ApplyCaveat(finding, caveat) with
         {
-            Message = message.Format(),
-            Statement = message.FormatStatement(),
-            Consequence = message.Consequence,
             Fix = result.Fix,
             NodeId = nodeId,
             Evidence = [.. setting.Evidence.Reverse(), .. finding.Evidence.Where(e => e.Layer == EvidenceLayer.Code)],
             Properties = result.Host is null ? finding.Properties : finding.Properties.SetItem(FindingKeys.Host, result.Host),
         };
-        return (deployed, message);
+        return deployed.WithText(RuleMessage.Create(connection.MessageFormat, result.Arguments));
     }
 }

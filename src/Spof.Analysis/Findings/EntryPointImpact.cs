@@ -101,7 +101,7 @@ internal sealed class FailureImpacts
             .Select(impact => (Impact: impact, Facts: getFacts(impact) with { EntryPoint = _entryPoints[impact.EntryPoint] }))
             .MinBy(item =>
                 (
-                    -(int)SeverityPolicy.Decide(item.Facts).Level,
+                    -(int)SeverityPolicy.Rate(item.Facts).Level,
                     item.Facts.Basis,
                     item.Impact.Cut.Path.Length,
                     item.Impact.EntryPoint,

@@ -133,6 +133,11 @@ internal static class Fixes
         "Queue only calls that are safe to repeat. Test the fallback regularly."
     );
 
+    public static readonly Remedy ServeCachedResponse = new(
+        "Add a fallback (a cached or default response).",
+        "Tell users if the data may be stale. Test the fallback regularly."
+    );
+
     public static readonly Remedy AddSecondProvider = new(
         "Fail over to a second provider.",
         "Providers differ in limits and behavior, so send the second one a share of the traffic."
@@ -302,15 +307,16 @@ internal static class Fixes
     public static Remedy GetFallbackFix(DeploymentTarget target, Component service)
     {
         var calls = target.Dependencies.Where(d => d.Targets.Contains(service.Id)).ToList();
+        var onlyReads = calls.Count > 0 && calls.TrueForAll(call => call.Access == AccessModes.Read);
         return service switch
         {
-            { Technology: "payments" } => SendPaymentLater,
+            { Technology: "payments" } when !onlyReads => SendPaymentLater,
 
             // OAuth 2.0 providers and CAPTCHA services name their endpoints alike.
             _ when service.IsIdentityProvider || calls.Exists(call => HasEndpoint(call, "/token")) => AddSecondIdentityProvider,
             _ when calls.Exists(call => HasEndpoint(call, "/siteverify")) => ReplaceCaptcha,
             _ when calls.Count > 0 && calls.TrueForAll(IsFromProxy) => GetSingleInstanceFix(ComponentKind.Route),
-            _ => AddFallback,
+            _ => onlyReads ? ServeCachedResponse : AddFallback,
         };
 
         static bool HasEndpoint(Dependency call, string suffix) =>

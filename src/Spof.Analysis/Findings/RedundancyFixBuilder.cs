@@ -6,7 +6,7 @@ namespace Spof.Analysis.Findings;
 /// Creates fixes that add instances to a component, including all prerequisite and follow-up steps. Without those steps, a second
 /// instance would cause new findings, such as unshared state, a shared zone, or an update that stops both instances.
 /// </summary>
-internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinder state)
+internal sealed class RedundancyFixBuilder(TargetIndex index, ScaleOutObstacles state)
 {
     private readonly Lazy<HardDependencyAnalysis> _hardDependencies = new(() => new HardDependencyAnalysis(index));
 
@@ -36,11 +36,67 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
         return domains.Distinct().Count() == 1 ? kind : null;
     }
 
-    /// <summary>Returns the step that takes the backends of a proxy out of the host or zone that they share.</summary>
-    public static string DescribeSeparation(FailureDomainKind kind) =>
-        kind == FailureDomainKind.Host
-            ? "Then move the backends to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host."
-            : "Then spread the backends over zones.";
+    /// <summary>Returns the fix of a setting, followed by the step that takes the backends of a proxy out of their host or zone.</summary>
+    public Remedy CreateSettingFix(Dependency dependency, Weakness cause)
+    {
+        Component[] backends = [.. dependency.Targets.Select(id => index.Components[index.IndexOf(id)])];
+        var separation = (cause.Kind == WeaknessKind.NoFailover ? FindSharedDomain(backends) : null) switch
+        {
+            FailureDomainKind.Host =>
+                " Then move the backends to separate hosts with Kubernetes or Docker Swarm, because Compose uses one host.",
+            null => "",
+            _ => " Then spread the backends over zones.",
+        };
+        return cause.Fix with { Change = cause.Fix.Change + separation };
+    }
+
+    /// <summary>Returns the fix for a component whose load needs all of its instances, with the new count; otherwise null.</summary>
+    public (Remedy Fix, int Instances)? CreateCapacityFix(Component component)
+    {
+        if (
+            component.Capacity is not { } capacity
+            || Redundancy.FromComponent(component, AnalysisCase.BestCase)
+                is not { IsLimitedByLoad: true, Threshold: 1, Instances: var instances }
+        )
+        {
+            return null;
+        }
+
+        var sufficient = capacity.GetRequiredInstances(capacity.Load) + 1;
+        return (
+            AddSteps(component, Fixes.AddCapacity with { Change = $"Run {sufficient} instances instead of {instances}." }),
+            sufficient
+        );
+    }
+
+    /// <summary>Returns the components in a host or zone that can fail.</summary>
+    public Component[] GetComponentsIn(FailureDomain domain) =>
+        [.. index.GetComponentsInDomain(index.Domains.IndexOf(domain.Id)).Select(c => index.Components[c]).Where(c => c.CanFail)];
+
+    /// <summary>Returns the fix that makes the components of a host or zone independent of it.</summary>
+    public Remedy CreateSpreadFix(FailureDomain domain)
+    {
+        var components = GetComponentsIn(domain);
+        var stateful = Array.FindAll(components, state.IsStateful);
+        var remedy = DescribeSpread(domain, components);
+        if (stateful.Length > 0)
+        {
+            var names = Messages.FormatNames([.. stateful.Select(c => $"'{c.Name}'")]);
+            var examples = Messages.FormatNames([
+                .. stateful
+                    .SelectMany(state.GetBlockers)
+                    .Where(b => b.Kind != ScaleOutBlockerKind.Migration)
+                    .Select(b => b.Name)
+                    .Distinct(),
+            ]);
+            remedy = remedy with
+            {
+                Change = $"Move the state of {names} ({examples}) to a shared store, then {Phrases.Uncapitalize(remedy.Change)}",
+            };
+        }
+
+        return remedy;
+    }
 
     /// <summary>Returns the fix for a component that runs one instance.</summary>
     public Remedy CreateFix(Component component) => AddSteps(component, component.InstanceFix ?? GetDefaultFix(component));
@@ -59,10 +115,10 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
             change = $"{change.TrimEnd('.')}, and use separate hosts.";
         }
 
-        var blockers = state.GetScaleOutBlockers(component).DistinctBy(blocker => blocker.Name).ToArray();
+        var blockers = state.GetBlockers(component).DistinctBy(blocker => blocker.Name).ToArray();
         var blockerList =
             blockers.Length > 1 ? $"The first step applies to {Phrases.FormatList(blockers.Select(b => b.Name))}." : null;
-        var stateCaution = blockers.Any(b => b.Kind == ScaleOutBlockerKind.State) ? CriticalStateFinder.SharedStateCaution : null;
+        var stateCaution = blockers.Any(b => b.Kind == ScaleOutBlockerKind.State) ? ScaleOutSteps.SharedStateCaution : null;
         string?[] cautions = [blockerList, stateCaution, fix.Caution];
         var caution = string.Join(' ', cautions.OfType<string>());
         return new(string.Join(' ', GetLaterSteps(component, fix).Prepend(change)), caution.Length > 0 ? caution : null);
@@ -70,6 +126,24 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
 
     private static bool IsPinnedToOneDomain(Component component, FailureDomainKind kind) =>
         component.Placements.Any(p => p.Kind == kind && p.Shares.Length == 1);
+
+    private Remedy DescribeSpread(FailureDomain domain, Component[] componentsInDomain)
+    {
+        var genericRemedy = Fixes.GetDomainFix(
+            domain.Kind == FailureDomainKind.Host ? FailureClass.Host : FailureClass.Zone,
+            index.Target.EffectivePlatform
+        );
+        var caution =
+            $"Each service needs two instances, each store a standby, and each quorum three members. {genericRemedy.Caution}";
+        var componentRemedies = componentsInDomain
+            .Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domain.Id))
+            .Select(c => (domain.Kind == FailureDomainKind.Zone ? c.Cloud?.ZoneFix : null) ?? c.InstanceFix)
+            .Distinct()
+            .ToList();
+        var hasOwnFixes =
+            !index.Target.EffectivePlatform.IsSingleHost && componentRemedies.Count > 0 && !componentRemedies.Contains(null);
+        return new(hasOwnFixes ? string.Join(' ', componentRemedies.Select(r => r!.Change)) : genericRemedy.Change, caution);
+    }
 
     private Remedy GetDefaultFix(Component component) =>
         component switch
@@ -91,7 +165,7 @@ internal sealed class RedundancyFixBuilder(TargetIndex index, CriticalStateFinde
     private string? GetFirstStep(Component component) =>
         component.IsEphemeralStore() && component.InstanceFix is null
             ? "Add a persistent volume"
-            : state.DescribeFirstStep(component);
+            : ScaleOutSteps.Describe(state.GetBlockers(component));
 
     private IEnumerable<string> GetLaterSteps(Component component, Remedy fix)
     {

@@ -2,82 +2,26 @@ using Spof.Libraries;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Something that makes a second instance of a program harmful.</summary>
-/// <param name="Refusal">What it is, and where.</param>
-/// <param name="Blocker">Its kind, and the code rule whose fix may remove it; null for a scheduled job.</param>
-/// <param name="Fix">How to remove it by hand; null if the reason says so.</param>
-internal sealed record ScaleOutObstacle(Refusal Refusal, ScaleOutBlocker? Blocker = null, string? Fix = null)
-{
-    public string? RuleId => Blocker?.RuleId;
-
-    /// <summary>Returns the obstacle with the reason why its code fix was refused, or else with its advice.</summary>
-    public Refusal Describe(Refusal? refusedFix = null) =>
-        Refusal with
-        {
-            Reason = $"{Refusal.Reason} {refusedFix?.Reason ?? Fix}".TrimEnd(),
-        };
-}
-
 /// <summary>Checks whether a program can run a second instance without harm.</summary>
 /// <param name="system">The system that contains the program.</param>
 internal sealed class ScaleOutCheck(SystemModel system)
 {
-    private readonly CriticalStateFinder _state = new(system.Projects);
+    private readonly ScaleOutObstacles _obstacles = new(system);
 
     /// <summary>Returns the state, keys and timers in the process. A note counts, but accepted or unused code does not.</summary>
-    public IEnumerable<ScaleOutObstacle> FindObstacles(Component component)
-    {
-        var projects = _state.GetProjects(component);
-        var blockers = _state.GetScaleOutBlockers(component).Select(blocker => Describe(component, blocker)).ToList();
-        var premises = new CodePremises(system);
-        var stateFindings =
-            from finding in FindStateFindings(component)[Reachability.Reached]
-            where IsObstacle(finding)
-            select new ScaleOutObstacle(
-                new(finding.Message, finding.Evidence.FirstOrDefault()?.At),
-                premises.CreateBlocker(finding)
-            );
-        var timers =
-            from project in projects
-            where component.Projects.Contains(project.Id) && HasUnclusteredScheduler(projects)
-            from entry in project.Entries
-            where entry.Kind == EntryKind.Job
-            select new ScaleOutObstacle(
-                new($"It runs the {entry.Name}, which a second instance may repeat. Use a clustered job store.", entry.At?.At)
-            );
-
-        // One call can cause two obstacles, as AddSession does with its cache and its keys.
-        var ownState = blockers.Where(obstacle => obstacle.RuleId is null).Select(obstacle => obstacle.Refusal.At).ToHashSet();
-        return blockers
-            .Concat(stateFindings.Where(obstacle => !ownState.Contains(obstacle.Refusal.At)))
-            .Concat(timers)
-            .DistinctBy(obstacle => (obstacle.Refusal.At, obstacle.RuleId));
-    }
+    public IEnumerable<ScaleOutObstacle> FindObstacles(Component component) =>
+        from obstacle in _obstacles.Find(component, ObstacleWeight.Suspected)
+        select obstacle with
+        {
+            Blocker = obstacle.Blocker with { At = obstacle.Blocker.At ?? component.Evidence.FirstOrDefault()?.At },
+        };
 
     /// <summary>Returns the hub or Blazor endpoint of a program that needs session affinity; null if there is none.</summary>
     public Evidence? FindAffinityEndpoint(Component component) =>
-        _state
+        _obstacles
             .GetProjects(component)
             .Select(project => project.AffinityEndpoint)
             .FirstOrDefault(endpoint => endpoint is not null);
-
-    /// <summary>Returns the findings about state in the code of a component, by whether it runs that code.</summary>
-    private ILookup<Reachability, CodeFinding> FindStateFindings(Component component)
-    {
-        var uses = new UseIndex(system);
-        var projects = _state.GetProjects(component);
-        var findings =
-            from finding in system.CodeFindings
-            where finding.Rule.IsAboutInstances && projects.Any(project => project.Id == finding.ProjectId)
-            where finding is { Stated: null, Properties.IsInUnusedClass: false }
-            where uses.Find(finding) is not { IsRefuted: true }
-            select finding;
-        return findings.ToLookup(finding =>
-            component
-                .Projects.Select(programId => uses.GetReachability(finding, programId))
-                .MaxBy(result => (result == Reachability.Reached, result == Reachability.Unknown))
-        );
-    }
 
     /// <summary>Returns true for a gap in a project file or a source file of the projects, such as a reference to an F# project.</summary>
     private static bool HidesCode(Gap gap, CodeProject[] projects) =>
@@ -89,9 +33,6 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 && path.StartsWith(project.Path[..(project.Path.LastIndexOf('/') + 1)], StringComparison.Ordinal)
             )
         );
-
-    private static bool IsObstacle(CodeFinding finding) =>
-        finding is { IsOnSharedVolume: false } and ({ Properties.WorksOnEachInstance: false } or { IsReplicated: true });
 
     /// <summary>Returns, in sentences, what may make a second instance harmful although no obstacle is known.</summary>
     /// <param name="component">The component.</param>
@@ -110,7 +51,7 @@ internal sealed class ScaleOutCheck(SystemModel system)
             yield return $"The code of '{component.Name}' was not scanned. Check that it keeps no state, keys or timers in the process, and does not migrate at startup.";
         }
 
-        var projects = _state.GetProjects(component);
+        var projects = _obstacles.GetProjects(component);
         foreach (var program in projects.Where(project => component.Projects.Contains(project.Id)))
         {
             var run = passedRuns.Find(passed => passed.Project == program.Id);
@@ -140,17 +81,17 @@ internal sealed class ScaleOutCheck(SystemModel system)
             yield return $"Check the code that the scan did not read ({unread.At}): {unread.Reason}";
         }
 
-        var possible = FindStateFindings(component)[Reachability.Unknown]
-            .Where(IsObstacle)
-            .Select(new CodePremises(system).CreateBlocker);
-        foreach (var blocker in component.PossibleScaleOutBlockers.UnionBy(possible, blocker => blocker.Key))
+        var obstacles = _obstacles.Find(component, ObstacleWeight.Tolerated);
+        foreach (
+            var blocker in obstacles.Where(o => o.Weight == ObstacleWeight.Possible).Select(o => o.Blocker).DistinctBy(b => b.Key)
+        )
         {
             yield return $"Another program uses {blocker.Name} at {blocker.At}. Check that '{component.Name}' does not.";
         }
 
-        if (FindStateFindings(component)[Reachability.Reached].FirstOrDefault(finding => finding.IsOnSharedVolume) is { } files)
+        if (obstacles.Find(obstacle => obstacle.Finding is { IsOnSharedVolume: true, Stated: null }) is { } files)
         {
-            yield return $"Check that the files of {files.Evidence[0].At} are on the shared volume.";
+            yield return $"Check that the files of {files.Blocker.At} are on the shared volume.";
         }
 
         if (!hasAffinity && FindAffinityEndpoint(component) is { } hub)
@@ -232,34 +173,4 @@ internal sealed class ScaleOutCheck(SystemModel system)
                 .SelectMany(deployed => deployed.Entries)
                 .DistinctBy(entry => entry.Name),
         ];
-
-    /// <summary>
-    /// Hangfire and Azure Functions run a job once through their store, and a store in memory has a finding of its own.
-    /// Quartz.NET also requires clustering, and Coravel has no store.
-    /// </summary>
-    private static bool HasUnclusteredScheduler(CodeProject[] projects)
-    {
-        var libraries = projects.SelectMany(project => project.Packages).Select(id => id.Split('.')[0]).ToHashSet();
-        return libraries.Contains("Coravel")
-            || (libraries.Contains("Quartz") && !projects.Any(project => project.UsesQuartzClustering));
-    }
-
-    private static ScaleOutObstacle Describe(Component component, ScaleOutBlocker blocker)
-    {
-        var reason = blocker switch
-        {
-            { Kind: ScaleOutBlockerKind.Migration } => "Two instances would migrate or seed the database at the same time.",
-            { Kind: ScaleOutBlockerKind.Identity } => $"A second instance would also use {blocker.Name}.",
-            { Kind: ScaleOutBlockerKind.Timer } => $"A second instance would repeat the timer of {blocker.Name}.",
-            { UnknownReason: { } unknown } => $"A second instance may not share {blocker.Name}: {unknown}.",
-            { Accesses: [var write, var read] } =>
-                $"A second instance would not share {blocker.Name}, which {write} writes and {read} reads.",
-            _ => $"A second instance would not share {blocker.Name}.",
-        };
-        return new(
-            new(reason, blocker.At ?? component.Evidence.FirstOrDefault()?.At),
-            blocker,
-            blocker.Fix ?? "Move it to a shared store."
-        );
-    }
 }

@@ -3,29 +3,28 @@ using Spof.Analysis.Rules;
 
 namespace Spof.Analysis.Findings;
 
-/// <summary>Runs all system rules, adds the findings of the code rules, and sorts them by severity.</summary>
-internal static class SystemFindings
+/// <summary>Runs the system rules, adds the violations of the code rules, and has each one decided.</summary>
+internal sealed class SystemFindings
 {
-    public static ImmutableArray<Finding> FindInSystem(
-        SystemModel system,
-        IEnumerable<TargetAnalysis> targets,
-        PremiseAnswers answers
-    )
+    private readonly SystemModel _system;
+    private readonly FindingDecider _decider;
+    private readonly Dictionary<Finding, Violation> _violations = [];
+
+    public SystemFindings(SystemModel system, IEnumerable<TargetAnalysis> targets, PremiseAnswers answers)
     {
-        var state = new CriticalStateFinder(system.Projects);
-        var found = targets
-            .SelectMany(
-                target => FindInTarget(target, state, answers),
-                (target, finding) => SeverityPolicy.ApplyDeployment(finding, target.Index.Target)
+        var obstacles = new ScaleOutObstacles(system);
+        var violations = targets
+            .SelectMany(target => FindInTarget(target, obstacles))
+            .Where(violation =>
+                violation.Premise is not { } premise || !answers.IsDenied(premise, violation.FindComponent()?.Repository)
             )
             .ToList();
-        found = AddConditions(system, found);
-
-        return
+        (_system, _decider) = (system, new(system, answers, violations));
+        var ofSystemRules = violations.ConvertAll(Decide);
+        All =
         [
-            .. found
-                .Concat(CodeRuleFindings.Create(system, found, answers))
-                .Select(AddTemplateValueEvidence)
+            .. ofSystemRules
+                .Concat(new CodeViolations(system, ofSystemRules).FindAll().Select(Decide))
                 .OrderByDescending(f => (f.Level, f.Stops.Length, f.CallPath?.EntryCount))
                 .ThenBy(f => f.Basis)
                 .ThenBy(f => f.Class)
@@ -36,72 +35,26 @@ internal static class SystemFindings
         ];
     }
 
-    /// <summary>Adds to each finding the guess without which it may be wrong.</summary>
-    private static List<Finding> AddConditions(SystemModel system, List<Finding> findings)
+    /// <summary>The findings, the most severe first.</summary>
+    public ImmutableArray<Finding> All { get; }
+
+    /// <summary>Returns the violations of the system rules in one deployment.</summary>
+    public static IEnumerable<SystemViolation> FindInTarget(TargetAnalysis target, ScaleOutObstacles obstacles) =>
+        SystemRuleCatalog.CreateRules(target, obstacles).SelectMany(rule => rule.FindAll());
+
+    /// <summary>Decides a ranked finding again, with the facts that need the ranking or would disturb it.</summary>
+    public Finding Complete(Finding ranked, Contradictions contradictions)
     {
-        var alternatives = new ProductionAlternatives(system);
-        var findingsByTarget = findings.ToLookup(finding => finding.TargetId);
-        var premisesByTarget = system.Targets.DistinctBy(t => t.Id).ToDictionary(t => t.Id, t => new PremiseFinder(system, t));
-        return findings.ConvertAll(finding => finding is { TargetRole: TargetRole.Analyzed } ? AddCondition(finding) : finding);
-
-        Finding AddCondition(Finding finding)
-        {
-            var premises = premisesByTarget[finding.TargetId!];
-            var guesses = finding.Basis == PremiseBasis.Guessed ? premises.FindAll(finding) : [];
-            guesses = guesses.Where(premise => premise.Kind != PremiseKind.Production);
-            if (alternatives.MayLackFinding(finding, findingsByTarget))
-            {
-                guesses = premises.FindProduction().Concat(guesses);
-            }
-
-            return PremisePolicy.Apply(
-                finding with
-                {
-                    GuessedServiceIds = premises.FindGuessedServices(finding),
-                },
-                guesses.Where(premise => premise is { Basis: PremiseBasis.Guessed, Denial: not null })
-            );
-        }
+        var violation = _violations[ranked.Origin ?? ranked];
+        var complete = contradictions.Add(violation, ranked).MoveOutOfDownloads(_system.Downloads);
+        return ReferenceEquals(complete, violation) ? ranked : FindingDecider.Decide(_decider.Decide(complete), ranked.Status);
     }
 
-    /// <summary>Returns the findings of the system rules for one target. Their messages state only the problem.</summary>
-    public static List<Finding> FindInTarget(TargetAnalysis target, CriticalStateFinder state, PremiseAnswers? answers = null)
+    private Finding Decide(Violation violation)
     {
-        answers ??= new([]);
-        var findings = SystemRuleCatalog.CreateRules(target, state).SelectMany(rule => rule.FindAll());
-        return
-        [
-            .. from finding in findings
-            where !finding.Premises.Any(premise => answers.IsDenied(premise, FindRepository(finding)))
-            select PremisePolicy.Apply(
-                finding with
-                {
-                    Premises = [],
-                },
-                finding.Premises.Select(premise => answers.Confirm(premise, FindRepository(finding)))
-            ),
-        ];
-
-        string? FindRepository(Finding finding) =>
-            target.Index.Target.Components.FirstOrDefault(component => component.Id == finding.NodeId)?.Repository;
-    }
-
-    /// <summary>Adds the location of the substituted value after each piece of evidence that comes from a template.</summary>
-    public static Finding AddTemplateValueEvidence(Finding finding)
-    {
-        if (finding.Chain.All(e => e.At.ValuePosition is null))
-        {
-            return finding;
-        }
-
-        var chain = finding.Chain.SelectMany(e =>
-            e.At.ValuePosition is { } value ? [e, e with { At = value, Text = "its value" }] : new[] { e }
-        );
-        var keyEvidence = finding.KeyEvidence.IsEmpty ? [finding.PrimaryEvidence!] : finding.KeyEvidence;
-        return finding with
-        {
-            Chain = [.. chain],
-            KeyEvidence = [.. keyEvidence.Select(e => e with { At = e.At.ValuePosition ?? e.At })],
-        };
+        var located = violation.AddTemplateValues();
+        var finding = _decider.Decide(located);
+        _violations.Add(finding, located);
+        return finding;
     }
 }

@@ -98,28 +98,42 @@ internal sealed class CodePremises(SystemModel system)
     public IEnumerable<Premise> FindAll(CodeFinding finding, FindingUse? use)
     {
         var at = finding.Evidence.FirstOrDefault()?.At;
-        var name = CodeRuleFindings.GetName(finding);
-        var subject = $"'{name}' in {new NodeId(finding.ProjectId).Path}";
+        var name = CodeViolations.GetName(finding);
+        var project = new NodeId(finding.ProjectId).Path;
         var isAboutRetries = finding.Rule.Use == RequiredUse.FailingCall;
         if (use is { Basis: >= PremiseBasis.Guessed })
         {
-            var statement = isAboutRetries ? $"a route or job requires {subject}" : $"production uses {subject}";
-            yield return new(PremiseKind.Behavior, statement, use.Basis, at);
+            var (code, claim) = isAboutRetries
+                ? (PremiseCode.Required, "a route or job requires")
+                : (PremiseCode.Used, "production uses");
+            yield return new(PremiseKind.Behavior, $"{claim} '{name}' in {project}", use.Basis, at)
+            {
+                Id = code.FormatId(name, project),
+            };
         }
 
         if (finding.Properties.HasNoKnownKeyUse)
         {
-            var statement = $"a cookie, token or form uses the keys of {new NodeId(finding.ProjectId).Path}";
-            yield return new(PremiseKind.Behavior, statement, PremiseBasis.Guessed, at);
+            yield return new(
+                PremiseKind.Behavior,
+                $"a cookie, token or form uses the keys of {project}",
+                PremiseBasis.Unknown,
+                at
+            )
+            {
+                Id = PremiseCode.KeysUsed.FormatId(project),
+            };
         }
 
         if (isAboutRetries)
         {
-            var server = (finding.Properties.Host ?? finding.Properties.ConfigurationKey) is { } address
-                ? $" calls to {address}"
-                : "";
+            var address = finding.Properties.Host ?? finding.Properties.ConfigurationKey;
+            var statement = $"'{name}' in {at?.Path} does not retry{(address is null ? "" : $" calls to {address}")}";
             yield return FindUnreadRetries(finding)
-                ?? new(PremiseKind.Protection, $"'{name}' in {at?.Path} does not retry{server}", PremiseBasis.Read, at);
+                ?? new(PremiseKind.Protection, statement, PremiseBasis.Read, at)
+                {
+                    Id = PremiseCode.NoRetries.FormatId(name, at?.Path, address),
+                };
         }
         else if (finding.Rule.IsAboutInstances)
         {
@@ -128,7 +142,7 @@ internal sealed class CodePremises(SystemModel system)
         }
     }
 
-    /// <summary>The statement names the file, so that its denial does not apply to other state with the same name.</summary>
+    /// <summary>The premise names the file, so that its denial does not apply to other state with the same name.</summary>
     private static ScaleOutBlocker AddPremise(ScaleOutBlocker blocker, string name)
     {
         var subject = $"{name} in {blocker.At?.Path}";
@@ -138,7 +152,11 @@ internal sealed class CodePremises(SystemModel system)
             ScaleOutBlockerKind.Identity => $"only one instance may use {subject}",
             _ => $"{subject} must still be shared",
         };
-        return blocker with { Premise = new(PremiseKind.Protection, statement, PremiseBasis.Read, blocker.At) };
+        var id = (blocker.Kind == ScaleOutBlockerKind.State ? PremiseCode.Unshared : PremiseCode.Exclusive).FormatId(
+            name,
+            blocker.At?.Path
+        );
+        return blocker with { Premise = new(PremiseKind.Protection, statement, PremiseBasis.Read, blocker.At) { Id = id } };
     }
 
     /// <summary>Returns the premise that the owner's missing packages do not protect an HTTP client; null if there are none.</summary>
@@ -166,7 +184,10 @@ internal sealed class CodePremises(SystemModel system)
                     $"no retries come from {Phrases.FormatList(packages, maxShown: 2)}",
                     basis,
                     finding.Evidence[0].At
-                );
+                )
+                {
+                    Id = PremiseCode.NoRetriesFrom.FormatId(packages[0]),
+                };
     }
 
     /// <summary>Returns true for the default keys of a program that a missing module may run on App Service.</summary>
@@ -177,7 +198,7 @@ internal sealed class CodePremises(SystemModel system)
             return false;
         }
 
-        var state = new CriticalStateFinder(system.Projects);
+        var state = new ComponentProjects(system.Projects);
         var workloads = system
             .AnalyzedTargets.SelectMany(target => target.Components)
             .Where(component => component.Evidence.Any(step => step.Layer == EvidenceLayer.Manifest))

@@ -4,26 +4,23 @@ namespace Spof.Analysis.Premises;
 internal sealed class PremiseAnswers(ImmutableArray<PremiseSetting> settings)
 {
     private const string Section = "premises";
-    private const int MaxStatementLength = 500;
+    private const int MaxIdLength = 500;
 
-    private readonly ILookup<string, PremiseSetting> _settingsByStatement = settings.ToLookup(s => Normalize(s.Statement));
+    private readonly ILookup<string, PremiseSetting> _settingsById = settings.ToLookup(s => Normalize(s.Id));
     private readonly HashSet<PremiseSetting> _applied = [];
 
     /// <summary>The entries that have had no effect so far.</summary>
     public ImmutableArray<PremiseSetting> Unused => settings.RemoveAll(_applied.Contains);
 
     /// <summary>Adds the entries of this section to a premise that no other section sets.</summary>
-    public static Premise AddEntries(Premise premise)
-    {
-        var text = SettingEntry.Quote(Normalize(premise.Statement));
-        return premise is { Confirmation: null, Denial: null }
+    public static Premise AddEntries(Premise premise) =>
+        premise is { Id: { } id, Confirmation: null, Denial: null }
             ? premise with
             {
-                Confirmation = new(Section, $"{{ confirm: {text} }}"),
-                Denial = new(Section, $"{{ deny: {text} }}"),
+                Confirmation = new(Section, $"{{ confirm: {SettingEntry.Quote(Normalize(id))} }}"),
+                Denial = new(Section, $"{{ deny: {SettingEntry.Quote(Normalize(id))} }}"),
             }
             : premise;
-    }
 
     public bool IsDenied(Premise premise) => TryApply(premise, isTrue: false);
 
@@ -45,16 +42,22 @@ internal sealed class PremiseAnswers(ImmutableArray<PremiseSetting> settings)
             : [.. premises.DistinctBy(premise => premise.Statement).Select(AddEntries)];
         foreach (var setting in Unused)
         {
-            var text = Normalize(setting.Statement);
+            var text = Normalize(setting.Id);
             var nearest = candidates
-                .Select(premise => (Premise: premise, Distance: EditDistance.Compute(Normalize(premise.Statement), text)))
+                .Select(premise =>
+                    (Premise: premise, Distance: EditDistance.Compute(Normalize(premise.Id ?? premise.Statement), text))
+                )
                 .Where(candidate => candidate.Distance <= text.Length / 4)
                 .OrderBy(candidate => candidate.Distance)
                 .FirstOrDefault()
                 .Premise;
-            if (setting.IsTrue && nearest is { IsOpen: false } && Normalize(nearest.Statement) == text)
+            if (setting.IsTrue && nearest is { IsOpen: false } && Normalize(nearest.Id ?? nearest.Statement) == text)
             {
-                yield return new(setting.At, $"'{Section}' has no effect: it is already known that {text}", IsError: false);
+                yield return new(
+                    setting.At,
+                    $"'{Section}' has no effect: it is already known that {Normalize(nearest.Statement)}",
+                    IsError: false
+                );
                 continue;
             }
 
@@ -64,16 +67,19 @@ internal sealed class PremiseAnswers(ImmutableArray<PremiseSetting> settings)
         }
     }
 
-    private static string Normalize(string statement) =>
-        SafeText.MakeSafe(statement.Replace("'", "", StringComparison.Ordinal), MaxStatementLength);
+    private static string Normalize(string text) =>
+        SafeText.MakeSafe(text.Replace("'", "", StringComparison.Ordinal), MaxIdLength);
 
     private bool TryApply(Premise premise, bool isTrue, string? repository = null)
     {
+        if (premise.Id is not { } id)
+        {
+            return false;
+        }
+
         // A merge prefixes the name of each component with that of its repository.
-        var statement = repository is null
-            ? premise.Statement
-            : premise.Statement.Replace($"'{repository}/", "'", StringComparison.Ordinal);
-        var setting = _settingsByStatement[Normalize(statement)]
+        var ownId = repository is null ? id : id.Replace($"({repository}/", "(").Replace($" {repository}/", " ");
+        var setting = _settingsById[Normalize(ownId)]
             .FirstOrDefault(s =>
                 s.IsTrue == isTrue && ((isTrue && repository is null) || s.Repository is null || s.Repository == repository)
             );

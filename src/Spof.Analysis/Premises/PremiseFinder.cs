@@ -14,7 +14,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
 
     private EvidenceChainBuilder Graph => field ??= new(new TargetIndex(target));
 
-    private CriticalStateFinder State => field ??= new(system.Projects);
+    private ScaleOutObstacles State => field ??= new(system);
 
     /// <summary>The components that fail with each component. All guessed calls share one key.</summary>
     private ILookup<(bool IsGuess, string? ServerId), string> HardCalls =>
@@ -63,7 +63,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
     /// <summary>Returns the services that the failure of a component reaches only through a guessed dependency; null if there are none.</summary>
     internal ImmutableArray<string>? FindGuessedServices(Finding finding)
     {
-        if (finding is not { Class: <= FailureClass.ThirdParty, Level: > FindingLevel.Note } || !HardCalls.Contains((true, null)))
+        if (finding is not { Class: <= FailureClass.ThirdParty } || !HardCalls.Contains((true, null)))
         {
             return null;
         }
@@ -198,7 +198,7 @@ public sealed class PremiseFinder(SystemModel system, DeploymentTarget target)
 
         if (finding.Class == FailureClass.Instance)
         {
-            foreach (var premise in State.GetScaleOutBlockers(component).Select(blocker => blocker.Premise).OfType<Premise>())
+            foreach (var premise in State.GetBlockers(component).Select(blocker => blocker.Premise).OfType<Premise>())
             {
                 yield return premise;
             }

@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Premises;
 
 /// <summary>
@@ -14,8 +16,8 @@ internal sealed class ProductionAlternatives(SystemModel system)
 
     /// <summary>Returns true if production may be another deployment, which does not have a finding.</summary>
     /// <param name="finding">A finding about an analyzed deployment.</param>
-    /// <param name="findingsByTarget">The findings of all targets, including those that are not analyzed as production.</param>
-    public bool MayLackFinding(Finding finding, ILookup<string?, Finding> findingsByTarget)
+    /// <param name="violationsByTarget">The violations of all targets, including those that are not analyzed as production.</param>
+    public bool MayLackFinding(Finding finding, ILookup<string, SystemViolation> violationsByTarget)
     {
         if (
             _candidates.FirstOrDefault(c => c.TargetId == finding.TargetId) is not { } own
@@ -32,7 +34,7 @@ internal sealed class ProductionAlternatives(SystemModel system)
         return own.IsUnlikely
             || (finding.Class == FailureClass.Instance && FindDifferences(finding.NodeName).Any(other => other.Instances.Min > 1))
             || editions.Any(edition =>
-                IsInEdition(finding, edition) && !findingsByTarget[edition.Id].Any(other => IsSame(finding, other))
+                IsInEdition(finding, edition) && !violationsByTarget[edition.Id].Any(other => IsSame(finding, other))
             );
     }
 
@@ -52,7 +54,7 @@ internal sealed class ProductionAlternatives(SystemModel system)
     private static bool IsInEdition(Finding finding, DeploymentTarget edition) =>
         edition.Components.Any(component => !component.Projects.IsEmpty && finding.Witness.Contains(component.Id));
 
-    private static bool IsSame(Finding one, Finding other) =>
+    private static bool IsSame(Finding one, Violation other) =>
         (one.RuleId, one.Verdict) == (other.RuleId, other.Verdict)
         && (one.NodeId == other.NodeId || one.NodeName == other.NodeName);
 }

@@ -1,3 +1,5 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Ranking;
 
 /// <summary>Ranks the failure modes by their loss, and the findings by their failure modes. See "Ranking" in docs/analysis.md.</summary>
@@ -119,11 +121,14 @@ internal static class FailureModeRanking
         [
             .. findings
                 .Select(finding =>
-                    finding with
-                    {
-                        Rank = GetRank(finding),
-                        PossibleLoss = possibleLosses[finding.Fingerprint].FirstOrDefault(),
-                    }
+                    FindingDecider.Decide(
+                        finding,
+                        finding.Status with
+                        {
+                            Rank = GetRank(finding),
+                            PossibleLoss = possibleLosses[finding.Fingerprint].FirstOrDefault(),
+                        }
+                    )
                 )
                 .OrderByDescending(finding => finding.Rank)
                 .ThenBy(finding => positions.GetValueOrDefault(finding.Fingerprint).Index),

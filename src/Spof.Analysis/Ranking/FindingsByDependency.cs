@@ -21,7 +21,7 @@ internal static class FindingsByDependency
         var components = target.Components.Select(c => (Subject: c.Id, Key: function.Services.GetOwnerId(c.Id)));
         var keysBySubject = linked.Concat(unlinked).Concat(components).Distinct().ToLookup(p => p.Subject, p => p.Key);
         var programIdsByProjectId = target
-            .Components.SelectMany(new CriticalStateFinder(assessment.System.Projects).GetProjects, (c, p) => (c.Id, Project: p))
+            .Components.SelectMany(new ComponentProjects(assessment.System.Projects).GetProjects, (c, p) => (c.Id, Project: p))
             .ToLookup(pair => pair.Project.Id, pair => pair.Id);
         return (
             from finding in assessment.UnacceptedFindings

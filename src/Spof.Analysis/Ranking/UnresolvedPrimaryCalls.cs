@@ -1,13 +1,8 @@
-using System.Text.RegularExpressions;
-
 namespace Spof.Analysis.Ranking;
 
 /// <summary>Finds the calls of the primary function whose destination is unknown.</summary>
-internal sealed partial class UnresolvedPrimaryCalls(SystemModel system)
+internal sealed class UnresolvedPrimaryCalls(SystemModel system)
 {
-    /// <summary>The words with which the call graph explains a call, filter or middleware of a missing package.</summary>
-    private const string ReasonPhrase = "package that was not found";
-
     private readonly ILookup<(string ProjectId, string Route), UnknownFact> _callsByRoute = (
         from project in system.Projects
         from entry in project.Entries
@@ -19,10 +14,10 @@ internal sealed partial class UnresolvedPrimaryCalls(SystemModel system)
     /// <summary>Returns a question for each client of a package that all routes call, as one in a middleware is.</summary>
     public IEnumerable<FailureModeRow> CreateRows(PrimaryFunction function, LossCalculator losses) =>
         from use in FindCalls(function)
-        where use.Call.What == UnknownFact.PackageCallSubject
-        group use.Route by GetClientRegex().Match(use.Call.Reason).Groups["client"].Value into routes
+        where use.Call is { What: UnknownFact.PackageCallSubject, Client: not null }
+        group use.Route by use.Call.Client into routes
         let loss = losses.Calculate(routes.Distinct().ToDictionary(route => route, _ => DependencyKind.Possible), kind: null)
-        where routes.Key.Length > 0 && loss.Possible?.Routes > 1 && function.Routes.Except(routes).All(route => route.IsJob)
+        where loss.Possible?.Routes > 1 && function.Routes.Except(routes).All(route => route.IsJob)
         select new FailureModeRow(function.Target.Id, $"server of {routes.Key}", FailureModeStatus.Question, loss);
 
     /// <summary>Counts the calls of unknown methods, and those to unknown addresses without a row. Returns null if there are none.</summary>
@@ -65,9 +60,6 @@ internal sealed partial class UnresolvedPrimaryCalls(SystemModel system)
             || (entry.Kind is EntryKind.Route or EntryKind.GrpcMethod && function.Uses.ContainsKey(serviceId));
     }
 
-    [GeneratedRegex(@"^'(\w+' of package '(?<client>[^']+)|(?<client>\w+)\.\w+)'")]
-    private static partial Regex GetClientRegex();
-
     private IEnumerable<(PrimaryRoute Route, UnknownFact Call)> FindCalls(PrimaryFunction function) =>
         from route in function.Routes
         join program in function.Target.Components on route.Service.Id equals program.Id
@@ -76,7 +68,5 @@ internal sealed partial class UnresolvedPrimaryCalls(SystemModel system)
         select (route, call);
 
     private static bool CallsMissingPackage(ProgramEntry entry) =>
-        entry.Unknowns.Any(call =>
-            call.What != UnknownFact.OptionalCallSubject && call.Reason.Contains(ReasonPhrase, StringComparison.Ordinal)
-        );
+        entry.Unknowns.Any(call => call is { What: not UnknownFact.OptionalCallSubject, IsInMissingPackage: true });
 }

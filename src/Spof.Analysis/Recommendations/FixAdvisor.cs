@@ -21,13 +21,13 @@ internal sealed class FixAdvisor
 
     /// <summary>Collects the candidate fixes for the most urgent findings of one deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
-    /// <param name="projects">All projects.</param>
+    /// <param name="system">The system that contains it.</param>
     /// <param name="findings">All findings, the most urgent first.</param>
     /// <param name="prices">The prices of changes.</param>
     /// <param name="cancellation">A token that cancels the operation.</param>
     public FixAdvisor(
         TargetIndex index,
-        IEnumerable<CodeProject> projects,
+        SystemModel system,
         IEnumerable<Finding> findings,
         PriceList prices,
         CancellationToken cancellation
@@ -39,7 +39,7 @@ internal sealed class FixAdvisor
             .Where(f => f.TargetId == _target.Id && f.Class == FailureClass.Host)
             .SelectMany(f => f.Nodes)
             .ToHashSet();
-        var catalog = new FixCatalog(index, projects);
+        var catalog = new FixCatalog(index, system);
         var hardDependencies = new HardDependencyAnalysis(index);
         _findingsByNode = findings
             .Where(f => f.TargetId == _target.Id && IsFixable(f) && !idsOnSingleHost.Contains(f.NodeId))
@@ -55,7 +55,7 @@ internal sealed class FixAdvisor
             .SelectMany(catalog.GetFixes)
             .DistinctBy(f => f.Id)
             .ToDictionary(f => f.Id, StringComparer.Ordinal);
-        _sideEffects = new SideEffectCheck(index.Target, new CriticalStateFinder(projects), cancellation);
+        _sideEffects = new SideEffectCheck(index.Target, new ScaleOutObstacles(system), cancellation);
         _baseline = new Lazy<TargetEvaluation>(() => TargetEvaluation.CreateBaseline(index, cancellation));
     }
 

@@ -12,15 +12,15 @@ internal sealed class FixCatalog
     private readonly DeploymentTarget _target;
     private readonly TargetIndex _index;
     private readonly HashSet<string> _ambiguousNames;
-    private readonly CriticalStateFinder _processState;
+    private readonly ScaleOutObstacles _processState;
     private readonly RedundancyFixBuilder _redundancyFixes;
     private readonly Lazy<ILookup<int, Dependency>> _hardDependencies;
     private readonly ClusterMembers _clusterMembers;
 
     /// <summary>Creates the catalog for one deployment.</summary>
     /// <param name="index">The deployment to analyze.</param>
-    /// <param name="projects">All projects, used to find the state that their code keeps in process.</param>
-    public FixCatalog(TargetIndex index, IEnumerable<CodeProject> projects)
+    /// <param name="system">The system that contains it.</param>
+    public FixCatalog(TargetIndex index, SystemModel system)
     {
         _index = index;
         _target = index.Target;
@@ -32,7 +32,7 @@ internal sealed class FixCatalog
                 .Where(g => g.Count() > 1)
                 .Select(g => g.Key),
         ];
-        _processState = new CriticalStateFinder(projects);
+        _processState = new ScaleOutObstacles(system);
         _redundancyFixes = new RedundancyFixBuilder(index, _processState);
         _hardDependencies = new(() =>
             _target
@@ -143,10 +143,16 @@ internal sealed class FixCatalog
         var hasBackup = cause.Kind == WeaknessKind.NoFailover && dependency.Targets.Length == 1;
         Component[] backends = [.. dependency.Targets.Select(id => _index.Components[_index.IndexOf(id)])];
         var domain = cause.Kind == WeaknessKind.NoFailover ? _redundancyFixes.FindSharedDomain(backends) : null;
-        var change = domain is { } kind
-            ? $"{cause.Fix.Change} {RedundancyFixBuilder.DescribeSeparation(kind)}"
-            : cause.Fix.Change;
-        var fix = CreateFix(FixKind.Setting, component, new(change, cause.Fix.Caution ?? cause.Reason), ApplySettingChange);
+        var remedy = _redundancyFixes.CreateSettingFix(dependency, cause);
+        var fix = CreateFix(
+            FixKind.Setting,
+            component,
+            remedy with
+            {
+                Caution = remedy.Caution ?? cause.Reason,
+            },
+            ApplySettingChange
+        );
         return fix with { Id = CandidateFix.CreateId(FixKind.Setting, backends[0].Name) };
 
         DeploymentTarget ApplySettingChange(DeploymentTarget target)
@@ -174,15 +180,8 @@ internal sealed class FixCatalog
             );
         }
 
-        if (
-            component.Capacity is { } capacity
-            && Redundancy.FromComponent(component, AnalysisCase.BestCase)
-                is { IsLimitedByLoad: true, Threshold: 1, Instances: var instances }
-        )
+        if (_redundancyFixes.CreateCapacityFix(component) is var (remedy, sufficientInstances))
         {
-            var sufficientInstances = capacity.GetRequiredInstances(capacity.Load) + 1;
-            var addCapacity = Fixes.AddCapacity with { Change = $"Run {sufficientInstances} instances instead of {instances}." };
-            var remedy = _redundancyFixes.AddSteps(component, addCapacity);
             yield return CreateRedundancyFix(FixKind.Replica, component, remedy, target =>
                 TargetTransforms.ScaleToAtLeast(sufficientInstances, target, component.Id)
             );
@@ -239,53 +238,15 @@ internal sealed class FixCatalog
             yield break;
         }
 
-        var componentsInDomain = _index
-            .GetComponentsInDomain(_index.Domains.IndexOf(domainId))
-            .Select(c => _index.Components[c])
-            .Where(c => c.CanFail)
-            .ToArray();
+        var componentsInDomain = _redundancyFixes.GetComponentsIn(domain);
         var stateful = Array.FindAll(componentsInDomain, _processState.IsStateful);
-        var remedy = DescribeSpread(domain, componentsInDomain);
-        if (stateful.Length > 0)
-        {
-            var names = Messages.FormatNames([.. stateful.Select(c => $"'{c.Name}'")]);
-            var examples = Messages.FormatNames([
-                .. stateful
-                    .SelectMany(_processState.GetScaleOutBlockers)
-                    .Where(b => b.Kind != ScaleOutBlockerKind.Migration)
-                    .Select(b => b.Name)
-                    .Distinct(),
-            ]);
-            remedy = remedy with
-            {
-                Change = $"Move the state of {names} ({examples}) to a shared store, then {Phrases.Uncapitalize(remedy.Change)}",
-            };
-        }
-
+        var remedy = _redundancyFixes.CreateSpreadFix(domain);
         yield return new(FixKind.Spread, domainId, domain.Name, remedy, target =>
             SpreadAcrossDomains(target, domain.Kind, componentsInDomain)
         )
         {
             StatefulComponentIds = [.. stateful.Select(c => c.Id)],
         };
-    }
-
-    private Remedy DescribeSpread(FailureDomain domain, Component[] componentsInDomain)
-    {
-        var genericRemedy = Fixes.GetDomainFix(
-            domain.Kind == FailureDomainKind.Host ? FailureClass.Host : FailureClass.Zone,
-            _target.EffectivePlatform
-        );
-        var caution =
-            $"Each service needs two instances, each store a standby, and each quorum three members. {genericRemedy.Caution}";
-        var componentRemedies = componentsInDomain
-            .Where(c => c.Placements.Any(p => p.Shares is [var only] && only.DomainId == domain.Id))
-            .Select(c => (domain.Kind == FailureDomainKind.Zone ? c.Cloud?.ZoneFix : null) ?? c.InstanceFix)
-            .Distinct()
-            .ToList();
-        var hasOwnFixes =
-            !_target.EffectivePlatform.IsSingleHost && componentRemedies.Count > 0 && !componentRemedies.Contains(null);
-        return new(hasOwnFixes ? string.Join(' ', componentRemedies.Select(r => r!.Change)) : genericRemedy.Change, caution);
     }
 
     private DeploymentTarget SpreadAcrossDomains(DeploymentTarget target, FailureDomainKind kind, Component[] componentsInDomain)

@@ -4,7 +4,7 @@ using Spof.Analysis.Findings;
 namespace Spof.Analysis.Recommendations;
 
 /// <summary>Runs the system rules on a changed target, so that no advice trades one finding for another.</summary>
-internal sealed class SideEffectCheck(DeploymentTarget original, CriticalStateFinder state, CancellationToken cancellation)
+internal sealed class SideEffectCheck(DeploymentTarget original, ScaleOutObstacles state, CancellationToken cancellation)
 {
     /// <summary>No rule warns of a double failure.</summary>
     private static readonly AnalysisOptions Options = new()
@@ -25,6 +25,8 @@ internal sealed class SideEffectCheck(DeploymentTarget original, CriticalStateFi
             .Any(f => !_originalSeverities[(f.RuleId, f.NodeId)].Any(level => level >= f.Level));
     }
 
-    private List<Finding> Analyze(DeploymentTarget target) =>
-        SystemFindings.FindInTarget(TargetAnalysis.AnalyzeTarget(target, Options, cancellation), state);
+    private IEnumerable<(string RuleId, string NodeId, FindingLevel Level)> Analyze(DeploymentTarget target) =>
+        from violation in SystemFindings.FindInTarget(TargetAnalysis.AnalyzeTarget(target, Options, cancellation), state)
+        where violation.Premise is not { Basis: PremiseBasis.Unknown }
+        select (violation.RuleId, violation.NodeId, SeverityPolicy.Rate(violation).Level);
 }

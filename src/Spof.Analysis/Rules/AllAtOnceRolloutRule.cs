@@ -14,7 +14,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
     private readonly DeploymentTarget _target = analysis.Index.Target;
     private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         for (var c = 0; c < analysis.Index.Components.Length; c++)
         {
@@ -44,7 +44,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
 
             EntryPoint[] down = [.. downIndexes.Select(e => _target.EntryPoints[e])];
             var possiblyDown = _outages.FindDownEntryPoints([c], OutageCertainty.Possible, Modes.Serving).EntryPoints;
-            yield return CreateFinding(component, strategyEvidence, modes, down, possiblyDown);
+            yield return CreateViolation(component, strategyEvidence, modes, down, possiblyDown);
         }
     }
 
@@ -55,14 +55,14 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             _ => $"'{component.Name}' runs {component.Instances} instances, but an update replaces all at once.",
         };
 
-    private Finding CreateFinding(
+    private SystemViolation CreateViolation(
         Component component,
         Evidence strategyEvidence,
         ImmutableArray<OperationMode> modes,
         EntryPoint[] down,
         ImmutableArray<int> possiblyDown
     ) =>
-        new FindingDraft
+        new SystemViolation(analysis)
         {
             RuleId = RuleIds.AllAtOnceRollout,
             Rule = new() { IsHarmful = true },
@@ -70,7 +70,7 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             {
                 Mitigation = component.Instances.Min == 1 ? "it runs one instance, which another finding reports" : null,
             },
-            Message =
+            Problem =
                 $"{DescribeUpdate(component)} Each deployment takes down {analysis.Index.Services.Describe(down.Select(e => e.Id), maxNames: 2)}.",
             NodeId = component.Id,
             NodeName = component.Name,
@@ -83,5 +83,5 @@ internal sealed class AllAtOnceRolloutRule(TargetAnalysis analysis) : ISystemRul
             Basis = PremiseBasis.Read,
             Fix = Fixes.GetRollingUpdateFix(component, _target.EffectivePlatform),
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "badDeployment"),
-        }.ToFinding(analysis);
+        };
 }

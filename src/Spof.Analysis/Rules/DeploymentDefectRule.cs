@@ -9,14 +9,14 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
 {
     private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         from component in analysis.Index.Components
         where component is { Defects: not null, CanFail: true, PartOf: null }
         let dependents = FindDependentEntryPoints(component)
         from defect in component.Defects!.Value.DistinctBy(defect => defect.Kind)
         let effect = GetEffect(defect.Kind, dependents)
         where effect is not null
-        select CreateFinding(component, defect, effect.Value, dependents);
+        select CreateViolation(component, defect, effect.Value, dependents);
 
     /// <summary>Returns the effect of a kind of defect; null if this rule does not report it.</summary>
     /// <param name="kind">The kind of defect.</param>
@@ -32,13 +32,18 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
                 .EntryPoints.Select(e => analysis.Index.Target.EntryPoints[e]),
         ];
 
-    private Finding CreateFinding(Component component, DeploymentDefect defect, FindingEffect effect, EntryPoint[] dependents) =>
-        new FindingDraft
+    private SystemViolation CreateViolation(
+        Component component,
+        DeploymentDefect defect,
+        FindingEffect effect,
+        EntryPoint[] dependents
+    ) =>
+        new SystemViolation(analysis)
         {
             RuleId = ruleId,
             Rule = new() { IsHarmful = effect == FindingEffect.Malfunction },
             Severity = new(effect) { Mitigation = FindMitigation(component, defect) },
-            Message = defect.Problem,
+            Problem = defect.Problem,
             NodeId = component.Id,
             NodeName = component.Name,
             EntryPoints = dependents,
@@ -49,5 +54,5 @@ internal abstract class DeploymentDefectRule(string ruleId, TargetAnalysis analy
             Premise = defect.Premise,
             Fix = defect.Fix,
             Discriminator = defect.Kind.ToString(),
-        }.ToFinding(analysis);
+        };
 }

@@ -7,18 +7,18 @@ namespace Spof.Analysis.Rules;
 /// <summary>Reports a global proxy that is the only way to an entry point, like a single region (SPOF7005).</summary>
 internal sealed class GlobalProxyRule(TargetAnalysis analysis) : ISystemRule
 {
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         from proxy in analysis.Index.Components
         where proxy.Cloud is { IsGlobal: true }
         let entryPoints = FindRequiringEntryPoints(proxy)
         where entryPoints.Count > 0
-        select new FindingDraft
+        select new SystemViolation(analysis)
         {
             RuleId = RuleIds.SingleRegion,
             Severity = new(FindingEffect.RegionOutage),
             Class = FailureClass.Region,
             Modes = [OperationMode.Read, OperationMode.Write],
-            Message = $"'{proxy.Name}' is the only ingress, and it can fail in all regions at once.",
+            Problem = $"'{proxy.Name}' is the only ingress, and it can fail in all regions at once.",
             NodeId = proxy.Id,
             NodeName = proxy.Name,
             EntryPoints = entryPoints,
@@ -29,7 +29,7 @@ internal sealed class GlobalProxyRule(TargetAnalysis analysis) : ISystemRule
                 "Add a DNS failover: send users to an origin when the proxy fails.",
                 "The origin must then accept and protect direct traffic."
             ),
-        }.ToFinding(analysis);
+        };
 
     private List<EntryPoint> FindRequiringEntryPoints(Component proxy)
     {

@@ -1,10 +1,11 @@
 using Spof.Analysis.CutSets;
+using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Analysis.Rules;
 
 /// <summary>Reports scaling that removes instances that are needed (SPOF7014).</summary>
-internal sealed class HarmfulScalingRule(TargetAnalysis analysis, IEnumerable<Finding> singleFailureFindings)
+internal sealed class HarmfulScalingRule(TargetAnalysis analysis, IEnumerable<SystemViolation> singleFailures)
     : DeploymentDefectRule(RuleIds.HarmfulScaling, analysis)
 {
     protected override FindingEffect? GetEffect(DefectKind kind, EntryPoint[] dependents) =>
@@ -23,7 +24,7 @@ internal sealed class HarmfulScalingRule(TargetAnalysis analysis, IEnumerable<Fi
             : defect.Mitigation;
 
     private bool IsReportedAsSingleInstance(Component component) =>
-        singleFailureFindings.Any(f =>
-            f is { Class: FailureClass.Instance, Level: > FindingLevel.Note } && f.NodeId == component.Id
+        singleFailures.Any(f =>
+            f.Class == FailureClass.Instance && f.NodeId == component.Id && SeverityPolicy.Rate(f).Level > FindingLevel.Note
         );
 }

@@ -14,20 +14,20 @@ internal sealed class LateFallbackRule(CallFindingFactory findings) : ISystemRul
         "Also catch TaskCanceledException, or TimeoutRejectedException with a resilience handler. The timeout should be a few seconds.";
 
     /// <summary>Returns one finding for each pair of caller and callee.</summary>
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         findings
             .CallAnalyses.Where(e => !e.EntryPoint.IsBackground)
             .SelectMany(e => e.LateFallbacks.Select(call => (e.EntryPoint, Call: call)))
             .GroupBy(c => (c.Call.From, c.Call.To))
-            .Select(g => CreateFinding([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Call));
+            .Select(g => CreateViolation([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Call));
 
     private static string DescribeEffect(ComponentCall call) =>
         call.ClientResilience!.FailsOnTimeout
             ? "fails, because its fallback does not catch the timeout"
             : $"waits {CallFindingFactory.FormatNumber(call.MaxWaitSeconds!.Value)} s before it uses its fallback";
 
-    private Finding CreateFinding(IReadOnlyList<EntryPoint> entryPoints, ComponentCall call) =>
-        findings.CreateFinding(
+    private SystemViolation CreateViolation(IReadOnlyList<EntryPoint> entryPoints, ComponentCall call) =>
+        findings.CreateViolation(
             RuleIds.LateFallback,
             isProven: false,
             call.From,

@@ -10,7 +10,7 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
 {
     private readonly DeploymentTarget _target = analysis.Index.Target;
 
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         var estimates = analysis.Assessment.Availability?.EntryPoints.ToLookup(e => e.EntryPointId, StringComparer.Ordinal);
         foreach (var entryPoint in _target.EntryPoints)
@@ -21,7 +21,7 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
             ];
             if (missed.Length > 0)
             {
-                yield return CreateMissedSloFinding(entryPoint, missed);
+                yield return CreateViolation(entryPoint, missed);
             }
         }
     }
@@ -29,7 +29,7 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
     /// <summary>Returns the estimated availability in percent, or its upper bound if there is no estimate.</summary>
     private static double? GetPercentOrUpperBound(EntryPointAvailability estimate) => estimate.Percent ?? estimate.HighestPercent;
 
-    private Finding CreateMissedSloFinding(EntryPoint entryPoint, EntryPointAvailability[] missed)
+    private SystemViolation CreateViolation(EntryPoint entryPoint, EntryPointAvailability[] missed)
     {
         // Only measured figures prove a miss; default figures and SLAs do not.
         var isProven = missed.Any(e => e.AtMostPercent < entryPoint.GetSlo(e.Mode));
@@ -48,12 +48,12 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
         var downtime = DowntimeFormatter.Format(downtimeMinutes, isExact);
         var allowed = DowntimeFormatter.FormatExact(allowedMinutes);
         var cause = worst.Shares.IsEmpty ? "" : $" The main cause is '{GetNodeName(worst.Shares[0].NodeId)}'.";
-        return new FindingDraft
+        return new SystemViolation(analysis)
         {
             RuleId = RuleIds.MissedSlo,
             Severity = new(FindingEffect.Malfunction),
             Unknowns = isProven ? [] : [new("availability", "it is an estimate without measured figures")],
-            Message =
+            Problem =
                 $"'{entryPoint.Name}' {verb} its SLO of {FormatPercent(sloPercent)}{mode}: {downtime} of downtime a year, {allowed} allowed.{cause}",
             NodeId = entryPoint.Id,
             NodeName = entryPoint.Name,
@@ -64,7 +64,7 @@ internal sealed class MissedSloRule(TargetAnalysis analysis) : ISystemRule
             Basis = PremiseBasis.Read,
             Verdict = isProven ? OutageCertainty.Certain : OutageCertainty.Possible,
             Fix = Fixes.ReduceMainDowntimeCause,
-        }.ToFinding(analysis);
+        };
     }
 
     private IEnumerable<Evidence> GetDeclarationEvidence(string nodeId) =>

@@ -12,14 +12,14 @@ internal sealed class MissingTimeoutRule(CallFindingFactory findings) : ISystemR
         + "slowest successful response causes an outage of its own.";
 
     /// <summary>Returns one finding for each pair of caller and callee.</summary>
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         findings
             .CallAnalyses.SelectMany(e => e.CallsWithoutTimeout.Select(h => (e.EntryPoint, Hop: h)))
             .GroupBy(c => (c.Hop.From, c.Hop.To))
-            .Select(g => CreateFinding([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Hop));
+            .Select(g => CreateViolation([.. g.Select(c => c.EntryPoint).Distinct()], g.First().Hop));
 
-    private Finding CreateFinding(IReadOnlyList<EntryPoint> entryPoints, ComponentCall hop) =>
-        findings.CreateFinding(
+    private SystemViolation CreateViolation(IReadOnlyList<EntryPoint> entryPoints, ComponentCall hop) =>
+        findings.CreateViolation(
             RuleIds.MissingTimeout,
             isProven: hop.IsFailurePropagated && findings.GetKind(hop.To) != ComponentKind.Broker,
             hop.From,

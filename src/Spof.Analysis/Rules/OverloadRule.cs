@@ -8,15 +8,16 @@ namespace Spof.Analysis.Rules;
 /// <summary>
 /// Reports failures that overload the remaining instances (SPOF7010), and overloads that cascade to other components (SPOF7011).
 /// </summary>
-internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder evidence) : ISystemRule
+internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder evidence, RedundancyFixBuilder fixes)
+    : ISystemRule
 {
-    /// <summary>The finding property that describes the overloaded components. It is always appended to the fix text.</summary>
-    public const string OverloadsProperty = "overloads";
+    /// <summary>The finding property that describes the overloaded components.</summary>
+    private const string OverloadsProperty = "overloads";
 
     private readonly DeploymentTarget _target = analysis.Index.Target;
     private readonly OutageFinder _outages = new(analysis);
 
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         var reportedComponents = new HashSet<string>(StringComparer.Ordinal);
         foreach (var cascade in analysis.Assessment.Capacity?.Cascades ?? [])
@@ -30,7 +31,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
                 : cascade.Steps.Length > 0;
             if (isReportable)
             {
-                yield return CreateFinding(cascade);
+                yield return CreateViolation(cascade);
             }
 
             if (!isDomain)
@@ -44,7 +45,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
         }
     }
 
-    private Finding CreateFinding(CascadingFailure cascade)
+    private SystemViolation CreateViolation(CascadingFailure cascade)
     {
         var nodeId = cascade.Loss.NodeId;
         var component = evidence.FindComponent(nodeId);
@@ -73,13 +74,13 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
         var affectedEntryPointIds = cascade.Stops.ToHashSet(StringComparer.Ordinal);
         var (ruleId, fix) = isCascading
             ? (RuleIds.CascadingOverload, Fixes.PreventCascadingOverload)
-            : (RuleIds.Overload, Fixes.AddCapacity);
-        return new FindingDraft
+            : (RuleIds.Overload, (component is null ? null : fixes.CreateCapacityFix(component)?.Fix) ?? Fixes.AddCapacity);
+        return new SystemViolation(analysis)
         {
             RuleId = ruleId,
             Rule = new(RuleSubject.Failure, Cause: "no spare capacity"),
             Severity = SeverityFacts.FromFailure(cascade.Loss.Class, FindingEffect.Overload),
-            Message = DescribeProblem(cascade, component, name),
+            Problem = DescribeProblem(cascade, component, name),
             NodeId = nodeId,
             NodeName = name,
             Modes = cascade.Modes,
@@ -101,7 +102,7 @@ internal sealed class OverloadRule(TargetAnalysis analysis, EvidenceChainBuilder
                 .Empty.Add("class", "capacity")
                 .Add(OverloadsProperty, details)
                 .Add("utilisation", cascade.Steps[0].Utilisation.ToString("0.####", CultureInfo.InvariantCulture)),
-        }.ToFinding(analysis);
+        };
     }
 
     private List<int> FindDownComponents(CascadingFailure cascade)

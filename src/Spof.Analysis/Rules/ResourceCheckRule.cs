@@ -7,8 +7,8 @@ namespace Spof.Analysis.Rules;
 
 /// <summary>Reports failed resource checks (such as SPOF6001), rated by the entry points that require the resource.</summary>
 /// <param name="analysis">The analyzed target.</param>
-/// <param name="singleFailureFindings">The single-failure findings of the target.</param>
-internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Finding> singleFailureFindings) : ISystemRule
+/// <param name="singleFailures">The single-failure findings of the target.</param>
+internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<SystemViolation> singleFailures) : ISystemRule
 {
     /// <summary>The finding property that lists the equivalent checks of other scanners.</summary>
     public const string OtherScannersProperty = "otherScanners";
@@ -17,23 +17,25 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
 
     private readonly HashSet<string> _reportedNodeIds =
     [
-        .. singleFailureFindings
+        .. singleFailures
             .Where(f =>
-                f
-                    is { Class: <= FailureClass.Zone }
-                        and ({ Level: > FindingLevel.Note } or { Basis: PremiseBasis.Unknown, Verdict: OutageCertainty.Certain })
+                f.Class <= FailureClass.Zone
+                && (
+                    SeverityPolicy.Rate(f).Level > FindingLevel.Note
+                    || f is { Basis: PremiseBasis.Unknown, Verdict: OutageCertainty.Certain }
+                )
             )
             .SelectMany(f => f.Witness.Take(1).Append(f.NodeId)),
     ];
 
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         from component in analysis.Index.Components
         where component is { Checks.IsEmpty: false, Instances.Max: not 0 }
         let dependents = FindDependents(component, Modes.Serving)
         from check in component.Checks
         let entryPoints = IsAboutQuota(check) ? FindDependents(component, Modes.All) : dependents
         group (Component: component, EntryPoints: entryPoints) by (Check: check, Owner: GetOwnerId(component, check)) into copies
-        select CreateFinding(
+        select CreateViolation(
             copies.First().Component,
             copies.Key.Check,
             [.. copies.SelectMany(copy => copy.EntryPoints).DistinctBy(entryPoint => entryPoint.Id)]
@@ -96,6 +98,9 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         var basis = check.At.IsGuess ? PremiseBasis.Unknown : PremiseBasis.Read;
         return check.Kind is CheckKind.WrongPort or CheckKind.MissingSessionAffinity
             ? new(PremiseKind.Dependency, $"'{component.Name}' {check.Problem}", basis, check.At.At)
+            {
+                Id = PremiseCode.FailedCheck.FormatId(component.Name, check.Concept),
+            }
             : null;
     }
 
@@ -138,21 +143,21 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
         };
     }
 
-    private Finding CreateFinding(Component component, ConceptCheck check, EntryPoint[] dependents)
+    private SystemViolation CreateViolation(Component component, ConceptCheck check, EntryPoint[] dependents)
     {
         var certainty = check.UnknownReason is null ? OutageCertainty.Certain : OutageCertainty.Possible;
         var remedy = check.Fix is { } text ? Remedy.FromText(text) : ChooseFix(component);
         var ruleId = GetRuleId(check.Kind);
         var isAboutZones = ruleId == RuleIds.SingleCloudZone;
-        return new FindingDraft
+        return new SystemViolation(analysis)
         {
             RuleId = ruleId,
             Rule = isAboutZones
                 ? new(RuleSubject.Zones, Cause: "one zone", Action: "use a second zone")
                 : new() { IsHarmful = GetSeverityFacts(component, check).Effect == FindingEffect.LostWork },
-            SubjectId = isAboutZones ? component.Id : null,
+            SubjectIds = isAboutZones ? [component.Id] : [],
             Severity = GetSeverityFacts(component, check),
-            Message = DescribeProblem(component, check, dependents),
+            Problem = DescribeProblem(component, check, dependents),
             NodeId = component.Id,
             NodeName = component.Name,
             EntryPoints = dependents,
@@ -168,6 +173,6 @@ internal sealed class ResourceCheckRule(TargetAnalysis analysis, IEnumerable<Fin
             Properties = ImmutableSortedDictionary<string, string>
                 .Empty.Add("concept", check.Concept)
                 .Add(OtherScannersProperty, check.Peers),
-        }.ToFinding(analysis);
+        };
     }
 }

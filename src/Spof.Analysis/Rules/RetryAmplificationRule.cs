@@ -14,7 +14,7 @@ internal sealed class RetryAmplificationRule(CallFindingFactory findings) : ISys
         + "several layers must retry, add a circuit breaker or a retry budget to the inner one.";
 
     /// <summary>Returns one finding for the innermost component of each path on which retries are nested.</summary>
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         var found = findings
             .CallAnalyses.SelectMany(e => e.RetryAmplificationPaths.Select(p => (e.EntryPoint, Path: p)))
@@ -23,7 +23,7 @@ internal sealed class RetryAmplificationRule(CallFindingFactory findings) : ISys
         return found
             .Where(f => !nonFinalHops.Contains(f.Path.Hops[^1]))
             .GroupBy(f => f.Path.Hops[^1].From)
-            .Select(g => CreateFinding(g.Key, [.. g]));
+            .Select(g => CreateViolation(g.Key, [.. g]));
     }
 
     private static string DescribeCircuitBreaker(RetryAmplificationPath path)
@@ -38,7 +38,7 @@ internal sealed class RetryAmplificationRule(CallFindingFactory findings) : ISys
             : " It is unknown whether a circuit breaker stops the retries.";
     }
 
-    private Finding CreateFinding(int caller, IReadOnlyList<(EntryPoint EntryPoint, RetryAmplificationPath Path)> found)
+    private SystemViolation CreateViolation(int caller, IReadOnlyList<(EntryPoint EntryPoint, RetryAmplificationPath Path)> found)
     {
         var (entryPoint, worst) = found
             .OrderByDescending(f => f.Path.IsSustained)
@@ -58,7 +58,7 @@ internal sealed class RetryAmplificationRule(CallFindingFactory findings) : ISys
             otherCalleeCount == 0
                 ? ""
                 : $" The same applies to {Phrases.FormatCount(otherCalleeCount, "more dependency", "more dependencies")} of '{findings.GetServiceName(caller)}'.";
-        var finding = findings.CreateFinding(
+        var violation = findings.CreateViolation(
             RuleIds.RetryAmplification,
             isProven: worst.IsSustained,
             caller,
@@ -68,14 +68,14 @@ internal sealed class RetryAmplificationRule(CallFindingFactory findings) : ISys
             Fix + otherCalleesNote + DescribeCircuitBreaker(worst),
             worst.Hops
         );
-        return finding with
+        return violation with
         {
             // The first evidence of a call is its retry setting; the timeouts follow it.
             Chain =
             [
                 .. retryingHops.Select(h => CallFindingFactory.GetCallEvidence(h).FirstOrDefault()).OfType<Evidence>().Distinct(),
             ],
-            Properties = finding.Properties.Add("factor", CallFindingFactory.FormatNumber(worst.AmplificationFactor)),
+            Properties = violation.Properties.Add("factor", CallFindingFactory.FormatNumber(worst.AmplificationFactor)),
         };
     }
 }

@@ -8,9 +8,9 @@ namespace Spof.Analysis.Rules;
 /// <summary>Reports clients that keep failing after their server is available again (SPOF7024).</summary>
 internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
 {
-    public IEnumerable<Finding> FindAll() => analysis.Index.SlowRecoveries.Select(CreateFinding);
+    public IEnumerable<SystemViolation> FindAll() => analysis.Index.SlowRecoveries.Select(CreateViolation);
 
-    private Finding CreateFinding(SlowRecovery recovery)
+    private SystemViolation CreateViolation(SlowRecovery recovery)
     {
         var (index, delay) = (analysis.Index, recovery.Delay);
         var caller = index.Services.GetName(recovery.CallerId);
@@ -19,13 +19,13 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
             .Target.EntryPoints.Where(e => recovery.DownComponents.Contains(index.IndexOf(e.ComponentId)))
             .ToList();
         var basis = recovery.Dependency.Evidence.GetBasis();
-        return new FindingDraft
+        return new SystemViolation(analysis)
         {
             RuleId = RuleIds.SlowRecovery,
             Rule = new(RuleSubject.Client, Cause: "slow recovery", Action: "make it reconnect"),
-            SubjectId = recovery.Server.Id,
+            SubjectIds = [recovery.Server.Id],
             Severity = GetSeverityFacts(recovery, affected),
-            Message = $"After {trigger}, '{caller}' {delay.Effect} {delay.DescribeDuration()}.",
+            Problem = $"After {trigger}, '{caller}' {delay.Effect} {delay.DescribeDuration()}.",
             NodeId = recovery.CallerId,
             NodeName = caller,
             EntryPoints = affected,
@@ -42,6 +42,9 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
                         $"'{caller}' stays connected during a failover of '{recovery.Server.Name}'",
                         PremiseBasis.Unknown
                     )
+                    {
+                        Id = PremiseCode.StaysConnected.FormatId(caller, recovery.Server.Name),
+                    }
                     : null,
             Unknowns = delay.MayBePrevented
                 ? [new("connection string", "it is not in the scanned files, and may prevent this")]
@@ -49,7 +52,7 @@ internal sealed class SlowRecoveryRule(TargetAnalysis analysis) : ISystemRule
             Verdict = delay.MayBePrevented ? OutageCertainty.Possible : OutageCertainty.Certain,
             Fix = new(delay.Fix, $"Source: {delay.Source}.") { ConnectionOption = delay.ConnectionOption },
             Discriminator = $"{recovery.Server.Id}/{delay.After}",
-        }.ToFinding(analysis);
+        };
     }
 
     private static SeverityFacts GetSeverityFacts(SlowRecovery recovery, List<EntryPoint> affected) =>

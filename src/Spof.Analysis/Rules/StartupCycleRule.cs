@@ -27,7 +27,7 @@ internal sealed class StartupCycleRule : ISystemRule
         _outages = new OutageFinder(analysis);
     }
 
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         var blocked = FindBlockedComponents();
         var reported = new HashSet<int>();
@@ -39,7 +39,7 @@ internal sealed class StartupCycleRule : ISystemRule
             if (cycle.Contains(component) && _analysis.Index.Components[component].CanFail && !reported.Overlaps(cycle))
             {
                 reported.UnionWith(cycle);
-                yield return CreateFinding([.. cycle.Order()]);
+                yield return CreateViolation([.. cycle.Order()]);
             }
         }
     }
@@ -84,7 +84,7 @@ internal sealed class StartupCycleRule : ISystemRule
         return reached;
     }
 
-    private Finding CreateFinding(int[] cycle)
+    private SystemViolation CreateViolation(int[] cycle)
     {
         var components = cycle.Select(c => _analysis.Index.Components[c]).Where(c => c.CanFail).ToArray();
         EntryPoint[] blockedEntryPoints =
@@ -102,11 +102,11 @@ internal sealed class StartupCycleRule : ISystemRule
             .. edges.OrderBy(IsForwarding).SelectMany(d => d.Evidence).Distinct().OrderBy(e => e.Layer),
         ];
         var basis = chain.GetBasis();
-        return new FindingDraft
+        return new SystemViolation(_analysis)
         {
             RuleId = RuleIds.StartupCycle,
             Severity = new(FindingEffect.BlockedStartup),
-            Message = DescribeCycle([.. components.Select(c => $"'{c.Name}'")]),
+            Problem = DescribeCycle([.. components.Select(c => $"'{c.Name}'")]),
             NodeId = string.Join('+', components.Select(c => c.Id)),
             NodeName = string.Join(" and ", components.Select(c => c.Name)),
             Modes = [OperationMode.Start],
@@ -119,7 +119,7 @@ internal sealed class StartupCycleRule : ISystemRule
             Witness = [components[0].Id],
             Basis = basis,
             Fix = ChooseFix(edges),
-        }.ToFinding(_analysis);
+        };
     }
 
     private static string DescribeCycle(string[] names) =>

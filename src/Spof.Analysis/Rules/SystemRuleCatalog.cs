@@ -7,7 +7,7 @@ namespace Spof.Analysis.Rules;
 internal static class SystemRuleCatalog
 {
     /// <summary>Creates all rules for one target.</summary>
-    public static ISystemRule[] CreateRules(TargetAnalysis target, CriticalStateFinder state)
+    public static ISystemRule[] CreateRules(TargetAnalysis target, ScaleOutObstacles state)
     {
         var evidence = new EvidenceChainBuilder(target.Index);
         var calls = new CallFindingFactory(target);
@@ -25,7 +25,7 @@ internal static class SystemRuleCatalog
             new UnreplicatedStoreRule(target),
             new WeakHealthCheckRule(target),
             new StartupCycleRule(target),
-            new OverloadRule(target, evidence),
+            new OverloadRule(target, evidence, new(target.Index, state)),
             new MissedSloRule(target),
             new RetryAmplificationRule(calls),
             new TimeoutConflictRule(calls),

@@ -15,12 +15,12 @@ internal sealed class TimeoutConflictRule(CallFindingFactory findings) : ISystem
     /// Returns one finding for each intermediate component, about the caller that times out first. A conflict between two default
     /// timeouts appears only in the assessment, because the user chose neither value.
     /// </summary>
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         findings
             .CallAnalyses.SelectMany(e => e.TimeoutConflicts.Select(c => (e.EntryPoint, Conflict: c)))
             .Where(c => HasAnyExplicitTimeout(c.Conflict))
             .GroupBy(c => c.Conflict.OuterCall.To)
-            .Select(g => CreateFinding([.. g.Select(c => c.EntryPoint)], SelectConflictToReport(g.Select(c => c.Conflict))));
+            .Select(g => CreateViolation([.. g.Select(c => c.EntryPoint)], SelectConflictToReport(g.Select(c => c.Conflict))));
 
     private static bool HasAnyExplicitTimeout(TimeoutConflictFinder.TimeoutConflict conflict) =>
         conflict.OuterCall.ClientResilience!.DefaultLimit is null
@@ -35,7 +35,7 @@ internal sealed class TimeoutConflictRule(CallFindingFactory findings) : ISystem
             .ThenBy(c => c.OuterCall.From)
             .First();
 
-    private Finding CreateFinding(IReadOnlyList<EntryPoint> entryPoints, TimeoutConflictFinder.TimeoutConflict conflict)
+    private SystemViolation CreateViolation(IReadOnlyList<EntryPoint> entryPoints, TimeoutConflictFinder.TimeoutConflict conflict)
     {
         var (outer, inner) = (conflict.OuterCall, conflict.InnerCalls[0]);
         var name = findings.GetServiceName(outer.To);
@@ -51,7 +51,7 @@ internal sealed class TimeoutConflictRule(CallFindingFactory findings) : ISystem
             otherCalleeCount == 0
                 ? ""
                 : $" The same applies to {Phrases.FormatCount(otherCalleeCount, "more dependency", "more dependencies")} of '{name}'.";
-        return findings.CreateFinding(
+        return findings.CreateViolation(
             RuleIds.TimeoutConflict,
             isProven: conflict.HasExplicitTimeouts,
             outer.To,

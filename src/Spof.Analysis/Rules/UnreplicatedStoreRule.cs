@@ -7,19 +7,19 @@ namespace Spof.Analysis.Rules;
 /// <summary>Reports stores whose instances share one address but do not replicate their data (SPOF7013).</summary>
 internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRule
 {
-    public IEnumerable<Finding> FindAll() =>
+    public IEnumerable<SystemViolation> FindAll() =>
         from component in analysis.Index.Components
         where component is { Replication: ReplicationStyle.Independent, Instances.Min: > 1 }
-        select CreateFinding(component);
+        select CreateViolation(component);
 
-    private Finding CreateFinding(Component store) =>
-        new FindingDraft
+    private SystemViolation CreateViolation(Component store) =>
+        new SystemViolation(analysis)
         {
             RuleId = RuleIds.UnreplicatedStore,
             Rule = new(RuleSubject.Replication, Cause: "no replication"),
-            SubjectId = store.Id,
+            SubjectIds = [store.Id],
             Severity = new(FindingEffect.InconsistentData),
-            Message =
+            Problem =
                 $"'{store.Name}' runs {store.Instances} instances that do not replicate. Each connection reaches different data.",
             NodeId = store.Id,
             NodeName = store.Name,
@@ -29,5 +29,5 @@ internal sealed class UnreplicatedStoreRule(TargetAnalysis analysis) : ISystemRu
             Basis = PremiseBasis.Read,
             Fix = Fixes.UseReplicatingService,
             Properties = ImmutableSortedDictionary<string, string>.Empty.Add("class", "dataLoss"),
-        }.ToFinding(analysis);
+        };
 }

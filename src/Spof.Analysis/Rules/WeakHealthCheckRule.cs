@@ -14,33 +14,33 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
     public const string CheckedDependenciesProperty = "checkedDependencies";
 
     /// <summary>Returns one finding for each probe or backend list, regardless of its number of dependencies or routes.</summary>
-    public IEnumerable<Finding> FindAll()
+    public IEnumerable<SystemViolation> FindAll()
     {
         var weakDependencies = analysis
             .Index.Target.Dependencies.Where(d => d.Strength == DependencyStrength.Hard)
             .Where(d => d.Weakness is { IsCause: false } or { Kind: WeaknessKind.ReadinessOfOptional });
-        return weakDependencies.OrderBy(d => d.Weakness!.Kind).GroupBy(d => d.Evidence[^1].At).Select(CreateFindingForLocation);
+        return weakDependencies.OrderBy(d => d.Weakness!.Kind).GroupBy(d => d.Evidence[^1].At).Select(CreateViolationForLocation);
 
-        Finding CreateFindingForLocation(IEnumerable<Dependency> dependencies)
+        SystemViolation CreateViolationForLocation(IEnumerable<Dependency> dependencies)
         {
             var first = dependencies.First();
-            return CreateFinding(first, dependencies.Count(d => d.Weakness!.Kind == first.Weakness!.Kind));
+            return CreateViolation(first, dependencies.Count(d => d.Weakness!.Kind == first.Weakness!.Kind));
         }
     }
 
-    private Finding CreateFinding(Dependency dependency, int checkedDependencyCount)
+    private SystemViolation CreateViolation(Dependency dependency, int checkedDependencyCount)
     {
         var (kind, reason, fix) = dependency.Weakness!;
         var component = analysis.Index.Components[analysis.Index.IndexOf(dependency.From)];
         var isProxy = kind is WeaknessKind.PartialFailover or WeaknessKind.SharedCircuitBreaker;
         var ruleId = isProxy ? RuleIds.PartialProxyFailover : RuleIds.DependentProbe;
         var chain = isProxy ? dependency.Evidence : [dependency.Evidence[^1], .. dependency.Evidence[..^1]];
-        return new FindingDraft
+        return new SystemViolation(analysis)
         {
             RuleId = ruleId,
             Rule = new() { IsHarmful = !isProxy && kind != WeaknessKind.ReadinessOfSome },
             Severity = GetSeverityFacts(kind),
-            Message = reason,
+            Problem = reason,
             NodeId = component.Id,
             NodeName = analysis.Index.Services.GetName(component.Id),
             AreEntryPointsDown = false,
@@ -54,7 +54,7 @@ internal sealed class WeakHealthCheckRule(TargetAnalysis analysis) : ISystemRule
             Properties = isProxy
                 ? ImmutableSortedDictionary<string, string>.Empty
                 : ImmutableSortedDictionary<string, string>.Empty.Add(CheckedDependenciesProperty, $"{checkedDependencyCount}"),
-        }.ToFinding(analysis);
+        };
     }
 
     private static SeverityFacts GetSeverityFacts(WeaknessKind kind) =>

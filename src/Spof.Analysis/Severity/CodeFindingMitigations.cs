@@ -1,4 +1,5 @@
 using Spof.Analysis.Findings;
+using Spof.Shared;
 
 namespace Spof.Analysis.Severity;
 
@@ -19,8 +20,12 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             { Properties.EndsProcess: true } when ServesRoutes(finding) == false && !HasOtherWork(finding) =>
                 "its process serves no route and has no other work, so it can exit and restart",
             { Properties.IsHardCoded: true } => FindForAddress(finding),
+            { Rule.Use: RequiredUse.FailingCall }
+                when use is { Clients: [_, ..] clients }
+                    && clients.TrueForAll(client => IsOneOff(client.Program) || IsSideJob(client.Program)) =>
+                "it is in a program that runs once and ends",
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
-                when use is not null && IsMarginal(finding, use) => MarginalUse.Reason,
+                when use is not null && IsMarginal(finding.Properties.VendorCategory, use.Clients) => MarginalUse.Reason,
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedInProject(finding) =>
                 "another warning reports the same cause in this project",
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: true } when IsRepeatedForContext(finding) =>
@@ -77,18 +82,44 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             return "no server or deployed program contains this code";
         }
 
-        var calls = uses.FindClients(finding).SelectMany(client => client.Calls).ToList();
-        return calls.Count > 0 && calls.TrueForAll(call => call.Need.Level == DependencyStrength.Soft)
-            ? "every call to the host has a fallback"
+        var clients = uses.FindClients(finding);
+        var calls = clients.SelectMany(client => client.Calls).ToList();
+        if (calls.Count > 0 && calls.TrueForAll(call => call.Need.Level == DependencyStrength.Soft))
+        {
+            return "every call to the host has a fallback";
+        }
+
+        var host = HostClassifier.Classify(finding.Properties.Host ?? "", HostClassifierOptions.Empty);
+        var isRequired =
+            calls.Exists(call => call.Need.Level is DependencyStrength.Hard or DependencyStrength.Start)
+            && !IsMarginal(host.Category, clients);
+        return host.Class is HostClass.Saas or HostClass.PublicName && !isRequired
+            ? "it is the public address of a vendor, and the primary function is not known to require it"
             : null;
     }
 
-    /// <summary>One route that ends an action of a user, such as a purchase, can be the primary function.</summary>
-    private static bool IsMarginal(CodeFinding finding, FindingUse use)
+    private static bool IsMarginal(string? category, List<ClientUse> clients) =>
+        MarginalUse.IsMarginal(category, [.. clients.Select(client => client.EntryCount).Where(count => count.Requiring > 0)]);
+
+    /// <summary>Returns true for a program such as a migration or an import: it has work, but no request, message or loop.</summary>
+    private bool IsOneOff(CodeProject program) =>
+        program.Entries.All(entry =>
+            entry is { Kind: EntryKind.Startup or EntryKind.Health or EntryKind.Background, IsRepeated: false }
+        )
+        && program.Kind != ProjectKind.Web
+        && system.Projects.Any(other => other.Entries.Any(entry => entry.Kind == EntryKind.Route));
+
+    /// <summary>Returns true for a program that the deployment runs only as a job beside its services, such as a migration hook.</summary>
+    private bool IsSideJob(CodeProject program)
     {
-        var failsWrite = !finding.Properties.OnlyReads && use.Failing?.Path.Entry.Split(' ')[0] is "POST" or "PUT" or "PATCH";
-        var counts = use.Clients.Select(client => client.EntryCount).Where(count => count.Requiring > 0);
-        return !failsWrite && MarginalUse.IsMarginal(finding.Properties.VendorCategory, [.. counts]);
+        var entryPoints =
+            from target in system.AnalyzedTargets
+            from component in target.Components
+            where component.Projects.Contains(program.Id)
+            select target.EntryPoints.FirstOrDefault(entryPoint => entryPoint.ComponentId == component.Id);
+        return entryPoints
+            .DefaultIfEmpty()
+            .All(entryPoint => entryPoint is { Kind: EntryPointKind.ScheduledJob, Tier: EntryPoint.SideTier });
     }
 
     /// <summary>

@@ -1,7 +1,9 @@
+using Spof.Analysis.Findings;
+
 namespace Spof.Analysis.Severity;
 
 /// <summary>
-/// Sets the levels of findings. The section "Severity" of <c>docs/analysis.md</c> lists the steps in the same order.
+/// Computes the levels that <see cref="FindingDecider"/> gives to findings. The section "Severity" of <c>docs/analysis.md</c> lists the steps in the same order.
 /// </summary>
 internal static class SeverityPolicy
 {
@@ -9,9 +11,30 @@ internal static class SeverityPolicy
     public const int MaxCriticalTier = 1;
 
     /// <summary>
+    /// The number of days after expiry during which a finding is at most a warning, so that a build does not break without
+    /// notice.
+    /// </summary>
+    public const int GraceDays = 14;
+
+    /// <summary>Returns the level of a violation before its premises and its deployment limit it.</summary>
+    public static SeverityDecision Rate(Violation violation) =>
+        violation switch
+        {
+            SystemViolation { Severity: var facts } system => Rate(
+                facts with
+                {
+                    Basis = system.EffectiveBasis,
+                    EntryPoint = facts.EntryPoint ?? new ViolationExtent(system).EntryPoints.MinBy(e => e.Tier),
+                }
+            ),
+            ChangeViolation change => Rate(new SeverityFacts(change.Effect)),
+            _ => RateCode((CodeViolation)violation),
+        };
+
+    /// <summary>
     /// Returns the level of a system finding. The effect sets it; certainty, criticality and mitigations can only lower it.
     /// </summary>
-    public static SeverityDecision Decide(SeverityFacts facts)
+    public static SeverityDecision Rate(SeverityFacts facts)
     {
         var (level, maxTier, reason) = RateEffect(facts.Effect);
         return new SeverityDecision(level, [reason])
@@ -20,58 +43,29 @@ internal static class SeverityPolicy
             .Limit(FindingLevel.Note, facts.Mitigation);
     }
 
-    /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
-    /// <param name="finding">The finding.</param>
-    /// <param name="use">How production uses its code; null if that does not matter.</param>
-    /// <param name="mitigations">Finds what limits its harm.</param>
-    /// <param name="wholes">The system findings that it is part of.</param>
-    public static SeverityDecision Decide(
-        CodeFinding finding,
-        FindingUse? use,
-        CodeFindingMitigations mitigations,
-        List<Finding> wholes
-    )
-    {
-        if (finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
-        {
-            return new(finding.Level, ["an .editorconfig or the project sets this severity"]);
-        }
-
-        var reported = new SeverityDecision(finding.Level, [finding.Caveat ?? "this is the default severity of the rule"]);
-        if (use is { IsRefuted: true })
-        {
-            return reported.Limit(FindingLevel.Note, use.Reason);
-        }
-
-        if (finding is { IsReplicated: true, Properties.IsMinorWithReplicas: false })
-        {
-            return new(FindingLevel.Warning, ["several instances already run"]);
-        }
-
-        if (finding is { Rule.Subject: RuleSubject.Outcome, Level: FindingLevel.Warning })
-        {
-            var outcome =
-                finding.Properties.EndsProcessOnRefusal && mitigations.ServesRoutes(finding) == true
-                    ? new(FindingLevel.Error, ["one failed call ends a process that serves routes"])
-                    : reported;
-            return outcome.Limit(FindingLevel.Note, mitigations.Find(finding, use));
-        }
-
-        var minorWhole = wholes.MaxBy(whole => whole.Level) is { Level: FindingLevel.Note } note
-            ? $"it is part of a note about '{note.NodeName}'"
-            : null;
-        return finding.Level == FindingLevel.Warning
-            ? reported.Limit(FindingLevel.Note, mitigations.Find(finding, use) ?? minorWhole)
-            : reported;
-    }
-
     /// <summary>
     /// Lowers a finding about a development setup to a note. Third parties are exempt, because production calls them too.
     /// </summary>
-    public static Finding ApplyDeployment(Finding finding, DeploymentTarget target) =>
-        finding.Class != FailureClass.ThirdParty && GetNonProductionReason(target) is { } reason
-            ? Limit(finding, FindingLevel.Note, "this is a development setup: " + reason)
-            : finding;
+    public static SeverityDecision LimitByDeployment(
+        SeverityDecision decision,
+        DeploymentTarget target,
+        FailureClass? failureClass
+    ) =>
+        failureClass != FailureClass.ThirdParty && GetNonProductionReason(target) is { } reason
+            ? decision.Lower(FindingLevel.Note, "this is a development setup: " + reason)
+            : decision;
+
+    /// <summary>Lowers the failure of a third party to a note if only a setting, such as a developer's default, suggests a call.</summary>
+    public static SeverityDecision LimitByWitness(
+        SeverityDecision decision,
+        SystemViolation violation,
+        IEnumerable<Premise> guesses
+    ) =>
+        violation.Class == FailureClass.ThirdParty
+        && guesses.Any(premise => premise.Kind == PremiseKind.Dependency)
+        && violation.FindComponent() is { BackingStore: null }
+            ? decision.Lower(FindingLevel.Note, "no call of production is known to reach it")
+            : decision;
 
     /// <summary>
     /// Replaces the caveat of a warning about a connection string, after a deployment has replaced that string.
@@ -83,20 +77,37 @@ internal static class SeverityPolicy
         return finding with { Caveat = caveat, Level = isConfigured ? finding.Level : level };
     }
 
-    /// <summary>Applies the most specific entry under <c>rules</c> in <c>spof.yml</c>.</summary>
-    public static Finding ApplySettings(Finding finding, ImmutableArray<RuleSetting> rules) =>
-        FindSetting(finding.RuleId, rules) is { } rule
-            ? SetLevel(finding, rule.Level, $"set for {rule.Pattern} under 'rules' in spof.yml") with
-            {
-                Properties = finding.Properties.SetItem(CodeFinding.ConfiguredSeverityProperty, "true"),
-            }
-            : finding;
+    /// <summary>Returns the level of a finding after a comparison, the user's settings and an acceptance.</summary>
+    /// <param name="origin">The finding as it was decided or stored.</param>
+    /// <param name="status">Its current status.</param>
+    public static SeverityDecision ApplyStatus(Finding origin, FindingStatus status)
+    {
+        // Both sides of a comparison make the same guess about production.
+        var isGuessShared =
+            status.IsOutsideBaseline && origin is { IsLimitedByProductionGuess: true, Level: FindingLevel.Warning };
+        var decision = new SeverityDecision(
+            isGuessShared && !IsConfigured(origin) ? FindingLevel.Error : origin.Level,
+            origin.LevelReasons
+        );
+        if (status.Setting is { } rule)
+        {
+            decision = decision.Set(rule.Level, $"set for {rule.Pattern} under 'rules' in spof.yml");
+        }
 
-    /// <summary>Makes a warning an error if a change has added it, and it does harm in normal operation. A severity of the user stays.</summary>
-    public static Finding ApplyChange(Finding finding)
+        if (status.Acceptance is { State: AcceptanceState.Grace })
+        {
+            decision = decision.Lower(FindingLevel.Warning, $"not an error for {GraceDays} days after its acceptance expired");
+        }
+
+        return status.IsAddedHarm
+            ? decision.Set(FindingLevel.Error, "the change adds it, and it does harm while nothing is down")
+            : decision;
+    }
+
+    /// <summary>Returns true for a warning that does harm in normal operation, so that a change must not add it.</summary>
+    public static bool IsHarmfulIfAdded(Finding finding)
     {
         var isHarmful = finding.Rule.IsHarmful || (finding.Rule.IsAboutInstances && !finding.Properties.WorksOnEachInstance);
-        var isConfigured = finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty);
 
         // A comparison guards every deployment that may be production, so that guess does not count.
         var guesses = finding.Premises.Where(premise => premise.IsOpen).Select(premise => premise.Kind).Distinct();
@@ -106,18 +117,51 @@ internal static class SeverityPolicy
             finding.Basis < PremiseBasis.Guessed
             || guesses.SequenceEqual([PremiseKind.Production])
             || (finding.Rule.IsAboutInstances && !guesses.Any());
-        return finding is { Level: FindingLevel.Warning, Acceptance: null } && isHarmful && isCertain && !isConfigured
-            ? SetLevel(finding, FindingLevel.Error, "the change adds it, and it does harm while nothing is down")
-            : finding;
+        return finding is { Level: FindingLevel.Warning, Acceptance: null } && isHarmful && isCertain && !IsConfigured(finding);
     }
 
     /// <summary>Returns the most specific entry under <c>rules</c> that applies to a rule; null if there is none.</summary>
     public static RuleSetting? FindSetting(string ruleId, ImmutableArray<RuleSetting> rules) =>
         rules.Where(rule => rule.AppliesTo(ruleId)).MaxBy(rule => rule.Pattern.TrimEnd('*').Length);
 
-    /// <summary>Keeps a finding whose acceptance has just expired from failing the gate.</summary>
-    public static Finding ApplyGracePeriod(Finding finding, int days) =>
-        Limit(finding, FindingLevel.Warning, $"not an error for {days} days after its acceptance expired");
+    private static bool IsConfigured(Finding finding) => finding.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty);
+
+    /// <summary>Returns the level of a code finding, which starts with the severity that its analyzer reports.</summary>
+    private static SeverityDecision RateCode(CodeViolation violation)
+    {
+        var code = violation.Code;
+        if (code.Properties.ContainsKey(CodeFinding.ConfiguredSeverityProperty))
+        {
+            return new(code.Level, ["an .editorconfig or the project sets this severity"]);
+        }
+
+        var reported = new SeverityDecision(code.Level, [code.Caveat ?? "this is the default severity of the rule"]);
+        if (violation.Use is { IsRefuted: true } use)
+        {
+            return reported.Limit(FindingLevel.Note, use.Reason);
+        }
+
+        if (code is { IsReplicated: true, Properties.IsMinorWithReplicas: false })
+        {
+            return new(FindingLevel.Warning, ["several instances already run"]);
+        }
+
+        if (code is { Rule.Subject: RuleSubject.Outcome, Level: FindingLevel.Warning })
+        {
+            var outcome =
+                code.Properties.EndsProcessOnRefusal && violation.IsInServer
+                    ? new(FindingLevel.Error, ["one failed call ends a process that serves routes"])
+                    : reported;
+            return outcome.Limit(FindingLevel.Note, violation.Mitigation);
+        }
+
+        var minorWhole = violation.Wholes.MaxBy(whole => whole.Level) is { Level: FindingLevel.Note } note
+            ? $"it is part of a note about '{note.NodeName}'"
+            : null;
+        return code.Level == FindingLevel.Warning
+            ? reported.Limit(FindingLevel.Note, violation.Mitigation ?? minorWhole)
+            : reported;
+    }
 
     /// <summary>
     /// Returns the highest level of an effect, and the last tier for which it is more than a note (null if the tier is
@@ -180,16 +224,5 @@ internal static class SeverityPolicy
             { IsUnpublished: true, Kind.IsSingleHost: true } => "the Compose project is for developers",
             { IsUnpublished: true } => "the AppHost is not known to be published",
             _ => null,
-        };
-
-    /// <summary>Lowers a finding to a level, if it is higher.</summary>
-    public static Finding Limit(Finding finding, FindingLevel maximum, string reason) =>
-        finding.Level > maximum ? SetLevel(finding, maximum, reason) : finding;
-
-    private static Finding SetLevel(Finding finding, FindingLevel level, string reason) =>
-        finding with
-        {
-            Level = level,
-            LevelReasons = finding.LevelReasons.Add(reason),
         };
 }

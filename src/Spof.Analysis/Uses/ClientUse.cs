@@ -15,11 +15,14 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
     /// <summary>True if only startup code and health checks call it.</summary>
     public bool HasNoWork => Calls.TrueForAll(call => call.Entry.Kind is EntryKind.Startup or EntryKind.Health);
 
-    /// <summary>The number of entry points that may require it, and the number of all.</summary>
+    /// <summary>The number of routes and jobs that may require it, and the number of all.</summary>
     public (int Requiring, int Total) EntryCount =>
         (
-            Calls.Where(call => call.Need.Level > DependencyStrength.Soft).DistinctBy(call => call.Entry.Name).Count(),
-            Program.Entries.Length
+            Calls
+                .Where(call => call.Need.Level > DependencyStrength.Soft && IsRouteOrJob(call.Entry))
+                .DistinctBy(call => call.Entry.Name)
+                .Count(),
+            Program.Entries.Count(IsRouteOrJob)
         );
 
     /// <summary>Returns true if a failure ends a request, or work that nothing repeats.</summary>
@@ -28,8 +31,41 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
 
     /// <summary>Returns what fails without each address. <c>spof routes</c> lists the same entry points for that address.</summary>
     public IEnumerable<FailingCalls> FindFailingCalls() =>
-        from call in Calls
-        where call.Need.When is null && IsRequired(call) && IsWork(call)
+        CountByAddress(Calls.Where(call => call.Need.When is null && IsRequired(call)));
+
+    /// <summary>
+    /// Returns what may fail without a database that at least half of the program's database work calls. A failure then reaches
+    /// some of it, even if the outcome of each call is undecided.
+    /// </summary>
+    public IEnumerable<FailingCalls> FindCallsOfMainDatabase()
+    {
+        var databaseIds = GetDatabases().Select(database => database.Id).ToHashSet();
+        var total = Program.Entries.Count(entry =>
+            IsRouteOrJob(entry) && entry.Needs.Any(need => databaseIds.Contains(need.Dependency))
+        );
+        return CountByAddress(Calls.Where(call => call.Need.Level > DependencyStrength.Soft))
+            .Where(calls => calls.Path.EntryCount * 2 >= total);
+    }
+
+    /// <summary>Returns true for the only database of a service whose work a library dispatches, so that no call is known.</summary>
+    public bool IsOnlyDatabaseOfService() =>
+        Program.Kind is ProjectKind.Web or ProjectKind.Worker
+        && (
+            Program.Kind == ProjectKind.Web
+            || Program.Entries.Any(entry => entry.IsRepeated || entry.GetUnresolvedWork().Any() && IsRouteOrJob(entry))
+        )
+        && HasNoWork
+        && Dependencies.Count > 0
+        && !GetDatabases().Except(Dependencies).Any();
+
+    private static bool IsRouteOrJob(ProgramEntry entry) => entry.Kind is not (EntryKind.Startup or EntryKind.Health);
+
+    private IEnumerable<CodeDependency> GetDatabases() =>
+        Program.Dependencies.Where(client => Server.FindByName(client.Technology)?.Kind == ServerKind.Database);
+
+    private IEnumerable<FailingCalls> CountByAddress(IEnumerable<EntryCall> selected) =>
+        from call in selected
+        where IsWork(call)
         join dependency in Dependencies on call.Need.Dependency equals dependency.Id
         group call by dependency.GetAddressName() into calls
         let example = calls.MinBy(call =>
@@ -37,19 +73,6 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
         )
         let path = new FailingCallPath(example.Entry.Name, calls.DistinctBy(call => call.Entry.Name).Count(), example.Need.Chain)
         select new FailingCalls(calls.Key, example.Need.Dependency, path);
-
-    /// <summary>Returns true for a client that only startup code calls, as for migrations, while the work uses another database.</summary>
-    public bool IsOnlyForStartup()
-    {
-        var databaseIds = Program
-            .Dependencies.Where(client => Server.FindByName(client.Technology)?.Kind == ServerKind.Database)
-            .Select(client => client.Id)
-            .ToHashSet();
-        var work = Program.Entries.Where(entry => entry.Kind is not (EntryKind.Startup or EntryKind.Health));
-        return HasNoWork
-            && !Calls.Exists(call => call.Need.IsLibraryUse)
-            && work.SelectMany(entry => entry.Needs).Any(need => databaseIds.Contains(need.Dependency));
-    }
 
     /// <summary>An entry point also requires the client if only its address is undecided.</summary>
     private bool IsRequired(EntryCall call) =>

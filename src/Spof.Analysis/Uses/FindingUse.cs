@@ -43,7 +43,12 @@ internal sealed record FindingUse(CodeUsage Usage, string Reason, PremiseBasis B
     public static FindingUse FromCalls(CodeFinding finding, List<ClientUse> clients, Predicate<CodeProject> hasUnknownEntries)
     {
         var namedAddress = finding.Properties.ConfigurationKey ?? finding.Properties.Host;
-        var failures = clients.SelectMany(client => client.FindFailingCalls());
+        var failures = clients.SelectMany(client => client.FindFailingCalls()).ToList();
+        if (failures.Count == 0 && finding.Properties.IsDatabase)
+        {
+            failures.AddRange(clients.SelectMany(client => client.FindCallsOfMainDatabase()));
+        }
+
         if (failures.MaxBy(calls => (calls.Address == namedAddress, calls.Path.EntryCount)) is { } failing)
         {
             return new(CodeUsage.Required, failing.Path.Describe()) { Failing = failing };
@@ -55,9 +60,9 @@ internal sealed record FindingUse(CodeUsage Usage, string Reason, PremiseBasis B
             .DefaultIfEmpty("no analyzed program contains this code");
         if (doubts.OfType<string>().FirstOrDefault() is { } doubt)
         {
-            var isUnlikely =
-                calls.Count > 0 && finding.Properties.IsDatabase && clients.TrueForAll(client => client.IsOnlyForStartup());
-            return new(CodeUsage.Required, doubt, isUnlikely ? PremiseBasis.Unknown : PremiseBasis.Guessed);
+            return finding.Properties.IsDatabase && clients.Find(client => client.IsOnlyDatabaseOfService()) is { } only
+                ? new(CodeUsage.Required, $"it is the only database of '{only.Program.AssemblyName}'")
+                : new(CodeUsage.Required, doubt, PremiseBasis.Unknown);
         }
 
         if (calls.Exists(call => call.Need.Level != DependencyStrength.Soft))

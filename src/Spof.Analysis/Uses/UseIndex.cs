@@ -49,7 +49,11 @@ internal sealed class UseIndex
 
     /// <summary>Returns the client of a finding in each program that contains it.</summary>
     public List<ClientUse> FindClients(CodeFinding finding) =>
-        [.. _programsByProjectId[finding.ProjectId].Select(program => FindClient(finding, program))];
+        [
+            .. _programsByProjectId[finding.ProjectId]
+                .Where(program => !IsSetupOfOtherProgram(finding, program))
+                .Select(program => FindClient(finding, program)),
+        ];
 
     /// <summary>Returns true if the user states that no program makes the use of a client that its finding requires.</summary>
     public bool IsDenied(CodeFinding finding)
@@ -161,6 +165,13 @@ internal sealed class UseIndex
         return new(program with { Dependencies = [.. all] }, own, [.. calls], IsKnown: own.Count > 0 || isDead);
     }
 
+    /// <summary>A program can reference another one for its types, and register the same client itself.</summary>
+    private bool IsSetupOfOtherProgram(CodeFinding finding, CodeProject program) =>
+        program.Id != finding.ProjectId
+        && _projectsById[finding.ProjectId].Any(project => project.Kind != ProjectKind.Library)
+        && _projectsById[program.Id].SelectMany(project => project.Dependencies).Any(dependency => IsSubject(finding, dependency))
+        && !GetStatements(finding).Any(statement => program.ReachedCode.GetReachability(statement) == Reachability.Reached);
+
     private bool IsTurnedOff(string? route, CodeProject program) =>
         _projectsById[program.Id].SelectMany(project => project.Entries).Any(entry => entry.Name == route && !entry.When.IsEmpty)
         && !program.Entries.Any(entry => entry.Name == route);
@@ -180,12 +191,18 @@ internal sealed class UseIndex
             return new(CodeUsage.Required, "the program runs this code");
         }
 
-        return results.Count > 0 && results.TrueForAll(result => result is [Reachability.Unreached])
-            ? new(CodeUsage.Unreached, "no program runs this code with the analyzed settings")
-            : new(
-                CodeUsage.Required,
-                "the call graph does not contain all of this code, but a library may call it",
-                PremiseBasis.Guessed
-            );
+        if (results.Count > 0 && results.TrueForAll(result => result is [Reachability.Unreached]))
+        {
+            return new(CodeUsage.Unreached, "no program runs this code with the analyzed settings");
+        }
+
+        // These rules search for their entry point themselves: the route or job that writes state, or the loop that fails.
+        var basis = finding.Rule.Subject switch
+        {
+            RuleSubject.Memory when results.Count > 0 => PremiseBasis.Read,
+            RuleSubject.Outcome => PremiseBasis.Guessed,
+            _ => PremiseBasis.Unknown,
+        };
+        return new(CodeUsage.Required, "the call graph does not contain all of this code, but a library may call it", basis);
     }
 }

@@ -22,7 +22,7 @@ internal static class EntryDependencyCollector
     {
         var hostCondition = entry.Scope.Graph.HostCondition;
         var candidates = new List<DependencyCandidate>();
-        var unresolved = new List<(string, SyntaxNode, UnresolvedTarget Target)>();
+        var unresolved = new List<(CallReason, SyntaxNode, UnresolvedTarget Target)>();
         SyntaxNode? optionalCall = null;
         var outages = flow.GetOutages(entry.Scope.Node);
         foreach (var pair in outages)
@@ -41,7 +41,7 @@ internal static class EntryDependencyCollector
             }
             else if (pair.Key.MaxStrength == CallDependencyStrength.Unknown && AffectsEntry(pair.Key, entry))
             {
-                unresolved.Add((pair.Value.Reason!.Text, pair.Value.Path!.Locations.Last(), pair.Key.Target));
+                unresolved.Add((pair.Value.Reason!, pair.Value.Path!.Locations.Last(), pair.Key.Target));
             }
             else
             {

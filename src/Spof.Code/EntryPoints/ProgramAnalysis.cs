@@ -95,7 +95,7 @@ internal static class ProgramAnalysis
         PackageAssembly? skipped
     )
     {
-        var (location, reason) = result.Entry switch
+        (SyntaxNode? location, CallReason reason) = result.Entry switch
         {
             _ when skipped is not null => (
                 result.Entry.Location,
@@ -107,7 +107,7 @@ internal static class ProgramAnalysis
             ),
             { IsWeb: true } => (
                 graph.UnresolvedMiddlewareCall?.Syntax,
-                "the middleware of a package that was not found may make calls"
+                CallReason.InMissingPackage("the middleware of a package that was not found may make calls")
             ),
             _ => default,
         };

@@ -90,7 +90,7 @@ internal sealed record EntryDependency(
 internal sealed record EntryPointAnalysisResult(
     ProgramEntryPoint Entry,
     IReadOnlyList<EntryDependency> Dependencies,
-    IReadOnlyList<(string Reason, SyntaxNode Location, UnresolvedTarget Target)> UnresolvedCalls
+    IReadOnlyList<(CallReason Reason, SyntaxNode Location, UnresolvedTarget Target)> UnresolvedCalls
 )
 {
     /// <inheritdoc cref="ProgramEntry.WritesAt"/>

@@ -216,6 +216,17 @@ internal sealed class ClientIntrinsics : IIntrinsic
         }
     }
 
+    private static ClosedType? FindContextArgument(CallScope scope)
+    {
+        var binding = scope.Node.Context?.Types;
+        while (binding is not null && binding.Type.FindLibraryType("DbContext") is null)
+        {
+            binding = binding.Next;
+        }
+
+        return binding?.Type;
+    }
+
     private static Value EvaluateClientCreation(EvaluatedCall call, IReadOnlyList<RemoteDependency> dependencies, CallScope scope)
     {
         var table = scope.Graph.Dependencies;
@@ -224,6 +235,16 @@ internal sealed class ClientIntrinsics : IIntrinsic
             // The client exists only where the service that creates it is registered.
             var ownerCondition = (scope.Node.Context?.This as Instance)?.CreationCondition ?? Condition.True;
             call = call with { Condition = scope.Condition.And(ownerCondition).And(scope.Graph.ServiceCondition) };
+        }
+
+        // If a missing package keeps the options lambda from binding, only the helper's type argument names the context.
+        if (
+            dependencies[0].IsDbContext
+            && call.GetChain().All(link => link.TypeArguments.IsEmpty)
+            && FindContextArgument(scope) is { } context
+        )
+        {
+            call = call with { TypeArguments = [context] };
         }
 
         var connectionHolder = scope.Allocate(call with { Name = "Connection" }, null, isExact: false);

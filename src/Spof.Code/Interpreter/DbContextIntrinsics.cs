@@ -58,6 +58,10 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
         }
     }
 
+    /// <summary>Returns true for a context that passes a connection string to its base class, so that no options apply to it.</summary>
+    public bool HasOwnConnection(ClosedType context) =>
+        _baseCalls.Exists(pair => pair.Context.IsSubtypeOf(context) && PassesText(pair.Call));
+
     /// <summary>Returns the database of a context that no registration gives an address; none if it may be local.</summary>
     public IReadOnlyList<DependencyTarget> FindTargets(ClosedType context)
     {
@@ -84,6 +88,8 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
         return registration is null || mayBeLocal ? [] : CreateUnknownDatabase(context, Server.Database, registration);
     }
 
+    private static bool PassesText(EvaluatedCall baseCall) => baseCall.Arguments[0].Type?.Name == nameof(String);
+
     private static bool NamesContext(EvaluatedCall call, ClosedType context) =>
         GetNamedTypes(call).Any(type => type.IsSource && type.IsSubtypeOf(context));
 
@@ -100,7 +106,13 @@ internal sealed class DbContextIntrinsics(CallGraph graph) : IIntrinsic
             return graph.Dependencies.GetTargets(connection);
         }
 
-        return from address in AddressValues.Find(baseCall[0] is Instance ? null : baseCall[0])
+        var addresses = AddressValues.Find(baseCall[0] is Instance ? null : baseCall[0]);
+        if (addresses.Count == 0 && PassesText(baseCall))
+        {
+            return CreateUnknownDatabase(context, Server.Database, baseCall);
+        }
+
+        return from address in addresses
             let fact = AddressValues.ToFact(ResolveConnectionName(address.Value), baseCall.Syntax.GetLocation())
             let database = graph.Dependencies.AddInferred(context.Name, Server.Database, fact, isContext: true)
             select new DependencyTarget(database, address.Condition);

@@ -62,15 +62,35 @@ internal sealed class DependencyTable
     /// <summary>The dependencies without an address whose calls were attributed to another client of the same server.</summary>
     public IEnumerable<RemoteDependency> SupersededDependencies => _superseded;
 
-    /// <summary>Supplies the database of a <c>DbContext</c> that no registration gives an address.</summary>
-    public Func<ClosedType, IReadOnlyList<DependencyTarget>>? ContextResolver { get; set; }
+    /// <summary>Finds the database of a <c>DbContext</c> that no registration gives an address.</summary>
+    public DbContextIntrinsics? Contexts { get; set; }
+
+    /// <summary>The name of each <c>DbContext</c> that uses the connections of another client, by the ID of that dependency.</summary>
+    public ILookup<string, string> ContextsByDependencyId =>
+        (
+            from pair in _targets
+            where pair.Key is { IsDbContext: true, ServiceType.IsSource: true }
+            from target in pair.Value
+            where !target.Dependency.IsDbContext && target.ChoiceReason is null
+            select (target.Dependency.Id, pair.Key.ServiceType!.Name)
+        )
+            .Distinct()
+            .ToLookup(pair => pair.Id, pair => pair.Name);
 
     /// <summary>Returns the dependencies whose client a call creates or registers.</summary>
-    public IReadOnlyList<RemoteDependency> FindCreatedBy(EvaluatedCall call) =>
-        call.Kind is CallKind.Method or CallKind.Construction
-        && _byCreation.Contains((call.Syntax.SyntaxTree, call.NameSyntax.SpanStart))
-            ? [.. _byCreation[(call.Syntax.SyntaxTree, call.NameSyntax.SpanStart)]]
-            : Array.Empty<RemoteDependency>();
+    public IReadOnlyList<RemoteDependency> FindCreatedBy(EvaluatedCall call)
+    {
+        var position = (call.Syntax.SyntaxTree, call.NameSyntax.SpanStart);
+        if (call.Kind is not (CallKind.Method or CallKind.Construction) || !_byCreation.Contains(position))
+        {
+            return Array.Empty<RemoteDependency>();
+        }
+
+        // One line of a generic helper registers another client for each type argument.
+        var all = _byCreation[position].ToList();
+        var typeName = call.TypeArguments.FirstOrDefault()?.Name;
+        return all.FindAll(dependency => dependency.TypeNames.Contains(typeName)) is [_, ..] own ? own : all;
+    }
 
     /// <summary>Returns the dependencies to which fact extraction attributed the call.</summary>
     public IReadOnlyList<RemoteDependency> FindCalledBy(SyntaxNode site)
@@ -351,7 +371,7 @@ internal sealed class DependencyTable
         }
 
         var candidates = connection.Candidates;
-        if (candidates.Count == 0 && connection.IsDbContext)
+        if (candidates.Count == 0 && connection.IsDbContext && Contexts?.HasOwnConnection(type) != true)
         {
             // A framework registers the context, for example through options that apply to all contexts.
             candidates =
@@ -361,7 +381,7 @@ internal sealed class DependencyTable
         }
 
         var hasAddress = candidates.Any(candidate => candidate.Addresses.Count > 0 || IsCreated(candidate));
-        if (connection.IsDbContext && !hasAddress && ContextResolver?.Invoke(type) is [_, ..] resolved)
+        if (connection.IsDbContext && !hasAddress && Contexts?.FindTargets(type) is [_, ..] resolved)
         {
             _superseded.UnionWith(candidates);
             return [.. resolved];
@@ -550,7 +570,7 @@ internal sealed class DependencyTable
             var targets = (confirmedCandidates.Count > 0 ? confirmedCandidates : attributedDependencies)
                 .Select(dependency => new DependencyTarget(dependency, Condition.True))
                 .ToList();
-            return targets.Select(target => target.Dependency.CreatedAt).Distinct().Count() == 1
+            return targets.TrueForAll(target => IsSameClient(target.Dependency, targets[0].Dependency))
                 ? targets
                 : MakeMutuallyExclusive(targets, AmbiguousConnectionReason);
         }
@@ -568,13 +588,17 @@ internal sealed class DependencyTable
             );
     }
 
+    /// <summary>One line of a generic helper can create several clients.</summary>
+    private static bool IsSameClient(RemoteDependency one, RemoteDependency other) =>
+        one.CreatedAt == other.CreatedAt && one.TypeNames.SequenceEqual(other.TypeNames);
+
     /// <summary>Returns one target per host if a hedging handler sends the call to several hosts.</summary>
     private static IEnumerable<DependencyTarget> ExpandHedgedHosts(
         DependencyTarget target,
         IReadOnlyList<RemoteDependency> called
     )
     {
-        var siblings = called.Where(other => other.CreatedAt == target.Dependency.CreatedAt).ToList();
+        var siblings = called.Where(other => IsSameClient(other, target.Dependency)).ToList();
         return siblings.Count > 1 ? siblings.Select(other => target with { Dependency = other }) : [target];
     }
 }

@@ -132,7 +132,9 @@ internal sealed class MediatorIntrinsics : IIntrinsic
             var isNotification = call.Name.StartsWith("Publish", StringComparison.Ordinal);
             if (type is { IsMissing: true } && (message is Instance { IsExact: true } || !isNotification))
             {
-                scope.AddPackageCall($"the handler of '{type.Name}' may be in a package that was not found");
+                scope.AddPackageCall(
+                    CallReason.InMissingPackage($"the handler of '{type.Name}' may be in a package that was not found")
+                );
             }
             else if (type is null && !isNotification)
             {

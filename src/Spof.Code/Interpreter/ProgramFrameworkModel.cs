@@ -18,7 +18,7 @@ internal sealed class ProgramFrameworkModel(CallGraph graph, DependencyTable dep
 
     public override List<IIntrinsic> CreateIntrinsics()
     {
-        Dependencies.ContextResolver = Contexts.FindTargets;
+        Dependencies.Contexts = Contexts;
         return
         [
             new TaskIntrinsics(),

@@ -484,7 +484,10 @@ internal sealed class ServiceResolver(CallGraph graph)
         var isModeled = graph.Framework.Models.IsLocalService(type.Name) || IsRegisteredByLibrary(type);
         if (graph.UnresolvedSetupCall is not null && !isModeled)
         {
-            scope.AddPackageCall($"a package that was not found creates '{type.Name}'", UnresolvedTarget.PackageSetup);
+            scope.AddPackageCall(
+                CallReason.InMissingPackage($"a package that was not found creates '{type.Name}'"),
+                UnresolvedTarget.PackageSetup
+            );
         }
 
         return new(type) { IsPinned = true };

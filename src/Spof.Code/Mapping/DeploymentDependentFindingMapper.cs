@@ -26,8 +26,7 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
             return null;
         }
 
-        var message = finding.CreateMessage();
-        var deferred = new DeferredFinding(mapped, message.Problem, message.Action)
+        var deferred = new DeferredFinding(mapped)
         {
             WithSeveralInstances = finding.MultiReplicaImpact?.Consequence,
             SharedPath = finding.MultiReplicaImpact?.Path,

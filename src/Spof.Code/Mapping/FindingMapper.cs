@@ -41,6 +41,8 @@ internal static class FindingMapper
         {
             Rule = ToModel(RuleCatalog.GetTraits(finding.Rule.Id)),
             ClientId = finding.ClientId is { } id ? Redaction.RedactText(id) : null,
+            Problem = prefix + message.Problem,
+            Action = message.Action,
             Statement = prefix + message.FormatStatement(),
             Consequence = message.Consequence,
             Caveat = finding.Caveat,

@@ -72,6 +72,10 @@ internal static class ProgramEntryPointMapper
             [
                 .. superseded.Except(used).Select(dependency => dependency.Id).Order(StringComparer.Ordinal),
             ],
+            ContextsByDependencyId = table.ContextsByDependencyId.ToDictionary(
+                names => names.Key,
+                names => names.Order(StringComparer.Ordinal).ToImmutableArray()
+            ),
             ConditionalDependencies = [.. FindConditionalDependencies(table.ExtractedDependencies.Except(called), graph)],
             Entries =
             [
@@ -212,9 +216,13 @@ internal static class ProgramEntryPointMapper
             [
                 .. result.UnresolvedCalls.Select(call => new UnknownFact(
                     GetSubject(call.Target),
-                    call.Reason,
+                    call.Reason.Text,
                     evidencePool.GetEvidence(call.Location).At
-                )),
+                )
+                {
+                    Client = call.Reason.Client,
+                    IsInMissingPackage = call.Reason.Kind == ReasonKind.MissingPackage,
+                }),
             ]
         )
         {

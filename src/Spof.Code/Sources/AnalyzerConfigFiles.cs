@@ -35,7 +35,10 @@ internal sealed class AnalyzerConfigFiles(ScanRoot root, Func<string, bool> isEx
             )
             .ToArray();
         return new ProjectAnalyzerConfig(
-            new([.. readResults.Select(r => r.Config).OfType<AnalyzerConfig>()], path => ScanRoot.Combine(root.Folder, path)),
+            new([.. readResults.Select(r => r.Config).OfType<AnalyzerConfig>()], path => ScanRoot.Combine(root.Folder, path))
+            {
+                IgnoresBulkWarnings = true,
+            },
             [.. readResults.Select(r => r.Gap).OfType<Gap>()]
         )
         {

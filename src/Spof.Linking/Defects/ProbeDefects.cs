@@ -122,7 +122,10 @@ internal sealed class ProbeDefects(
 
         var mayBeOverridden = configuration.HasUnknownSources || !_container.Arguments.IsEmpty;
         var unknownPremise = mayBeOverridden
-            ? $"no argument or unread variable changes how '{workload.GetReportName()}' listens"
+            ? CreatePremise(
+                $"no argument or unread variable changes how '{workload.GetReportName()}' listens",
+                PremiseCode.DefaultListener
+            )
             : null;
         if (_listener.FindAddress() is { } address && probe.Port is { } port && !MayCommandLineSelect(port))
         {
@@ -224,7 +227,11 @@ internal sealed class ProbeDefects(
             );
             var unknownPremise = dependsOnEnvironment
                 ? null
-                : $"no unread setting of '{workload.GetReportName()}' maps {probe.Path}";
+                : CreatePremise(
+                    $"no unread setting of '{workload.GetReportName()}' maps {probe.Path}",
+                    PremiseCode.Unmapped,
+                    probe.Path
+                );
             return CreateDefect(
                 probe,
                 $"gets 404, because its settings do not map {probe.Path}",
@@ -258,7 +265,11 @@ internal sealed class ProbeDefects(
                 $"calls {probe.Path}, which was not found in the code",
                 CorrectPath,
                 healthEndpoints,
-                $"no library or middleware of '{workload.GetReportName()}' answers {probe.Path}"
+                CreatePremise(
+                    $"no library or middleware of '{workload.GetReportName()}' answers {probe.Path}",
+                    PremiseCode.Unanswered,
+                    probe.Path
+                )
             )
             : null;
     }
@@ -266,12 +277,15 @@ internal sealed class ProbeDefects(
     private static EndpointPath? FindEndpoint(ImmutableArray<EndpointPath> endpoints, ProbeDeclaration probe) =>
         endpoints.FirstOrDefault(endpoint => ProbePathMatcher.AreEqual(endpoint.Path, probe.Path));
 
+    private Premise CreatePremise(string statement, PremiseCode code, string? path = null) =>
+        new(PremiseKind.Protection, statement, PremiseBasis.Unknown) { Id = code.FormatId(workload.GetReportName(), path) };
+
     private DeploymentDefect CreateDefect(
         ProbeDeclaration probe,
         string cause,
         Remedy fix,
         IEnumerable<Evidence> evidence,
-        string? unknownPremise
+        Premise? unknownPremise
     )
     {
         var isRestarted = probe.IsLiveness || ReferenceEquals(probe, _container.StartupProbe);
@@ -292,7 +306,7 @@ internal sealed class ProbeDefects(
             [probe.At, .. evidence, .. deployed.Evidence]
         )
         {
-            Premise = unknownPremise is null ? null : new(PremiseKind.Protection, unknownPremise, PremiseBasis.Unknown),
+            Premise = unknownPremise,
             Mitigation = harmlessReason,
         };
     }
@@ -316,7 +330,10 @@ internal sealed class ProbeDefects(
                 PremiseKind.Behavior,
                 $"a migration of '{workload.GetReportName()}' can take over {limit.Seconds} s",
                 PremiseBasis.Unknown
-            ),
+            )
+            {
+                Id = PremiseCode.SlowMigration.FormatId(workload.GetReportName()),
+            },
         };
     }
 }

@@ -65,7 +65,10 @@ internal static class ScaleToZeroDefects
             Premise =
                 work.Kind == EntryKind.Consumer
                     ? null
-                    : new(PremiseKind.Behavior, $"'{work.Name}' must run while there are no requests", PremiseBasis.Unknown),
+                    : new(PremiseKind.Behavior, $"'{work.Name}' must run while there are no requests", PremiseBasis.Unknown)
+                    {
+                        Id = PremiseCode.RunsWhenIdle.FormatId(work.Name),
+                    },
         };
     }
 }

@@ -10,7 +10,10 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
         PremiseKind.Behavior,
         $"the cluster has only {UsualZoneCount} zones",
         PremiseBasis.Unknown
-    );
+    )
+    {
+        Id = PremiseCode.FewZones.FormatId(),
+    };
 
     private static readonly Remedy MakeRoom = new(
         "Use a spread constraint that allows several pods in each, or run fewer replicas.",
@@ -129,7 +132,10 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
                         PremiseKind.Behavior,
                         $"'{workload.Name}' is updated while it runs its fewest instances",
                         PremiseBasis.Unknown
-                    ),
+                    )
+                    {
+                        Id = PremiseCode.UpdatedAtMinimum.FormatId(workload.Name),
+                    },
             };
         }
 
@@ -158,7 +164,10 @@ internal sealed class SchedulingDefects(WorkloadDeclaration workload)
             var problem = $"{subject} hangs if the new pod gets another host, because the old pod keeps the volume attached.";
             return new(DefectKind.BlockedRollout, problem, ReleaseVolumeFirst, [volume, workload.At])
             {
-                Premise = new(PremiseKind.Behavior, $"a new pod of '{workload.Name}' can get another host", PremiseBasis.Unknown),
+                Premise = new(PremiseKind.Behavior, $"a new pod of '{workload.Name}' can get another host", PremiseBasis.Unknown)
+                {
+                    Id = PremiseCode.ChangesHost.FormatId(workload.Name),
+                },
             };
         }
 

@@ -80,20 +80,7 @@ internal sealed class FragmentIdQualifier(string repository, string prefix, bool
             Needs = [.. entry.Needs.Select(n => n with { Dependency = QualifyCodeId(n.Dependency) })],
         };
 
-    public Finding Qualify(Finding finding) =>
-        finding with
-        {
-            NodeId = QualifyFindingNodeId(finding),
-            Nodes = QualifyIds(finding.Nodes),
-            Stops = QualifyIds(finding.Stops),
-            Survives = QualifyIds(finding.Survives),
-            MayBeDown = QualifyIds(finding.MayBeDown),
-            Witness = QualifyIds(finding.Witness),
-            Services =
-            [
-                .. finding.Services.Select(s => s with { ServiceId = QualifyId(s.ServiceId), Name = QualifyName(s.Name) }),
-            ],
-        };
+    public Finding Qualify(Finding finding) => finding.Qualify(QualifyFindingNodeId(finding), QualifyId, QualifyName);
 
     private string QualifyFindingNodeId(Finding finding)
     {

@@ -10,7 +10,7 @@ namespace Spof.Model;
 /// <param name="Components">The components of the analyzed targets, without routes.</param>
 /// <param name="Unresolved">The unresolved addresses of the analyzed targets.</param>
 /// <param name="Broken">The paths of the inputs that have errors.</param>
-/// <param name="Unread">The reasons why inputs were not read completely.</param>
+/// <param name="Unread">The <see cref="Gap.Id"/> of each input that was not read completely. An ID can occur several times.</param>
 public sealed record Baseline(
     ImmutableArray<BaselineFinding> Findings,
     ImmutableArray<BaselineEntryPoint> EntryPoints,
@@ -38,6 +38,9 @@ public sealed record Baseline(
 
     /// <summary>True for a file of an earlier version, in which a finding also stands for those that are <see cref="Finding.PartOf"/> it.</summary>
     public bool OmitsParts { get; init; }
+
+    /// <summary>The sentences that a file of an earlier version has instead of <see cref="Unread"/>.</summary>
+    public ImmutableArray<string> UnreadReasons { get; init; } = [];
 
     /// <summary>The packages that the scan could and could not read.</summary>
     public PackageAvailability Packages { get; init; } = PackageAvailability.Empty;

@@ -27,7 +27,7 @@ public sealed record FindingCause(
         var variant = finding switch
         {
             // Missing retries are one cause, although each kind of client has its own fix.
-            { Rule.Use: RequiredUse.FailingCall } => null,
+            { Rule.Use: RequiredUse.FailingCall, Properties.MissedException: null } => null,
             { IsAboutFailure: false } => finding.Remedy.GetShortAction(),
             { Properties.ComponentKind: { } kind } when kind.IsStore() => kind.ToString(),
             _ => null,

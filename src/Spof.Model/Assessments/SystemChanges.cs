@@ -39,7 +39,7 @@ public sealed record SystemChanges
     public ImmutableArray<string> UnreadEdits { get; init; } = [];
 
     /// <summary>The reasons why both the result and the baseline are incomplete. They do not fail the gate.</summary>
-    public ImmutableArray<string> KnownGaps { get; init; } = [];
+    public ImmutableArray<KnownGap> KnownGaps { get; init; } = [];
 
     /// <summary>The kinds of change that were not checked because the baseline file is too old, such as "lost retries".</summary>
     public ImmutableArray<string> SkippedChecks { get; init; } = [];
@@ -148,3 +148,8 @@ public sealed record DowntimeChange(string EntryPoint, double? Before, double? N
 /// <param name="Before">The instance count in the baseline; null if the component was added.</param>
 /// <param name="Now">The current instance count; null if the component was removed.</param>
 public sealed record ComponentChange(string Id, string Name, bool IsThirdParty, Count? Before, Count? Now);
+
+/// <summary>A reason why both a result and its baseline are incomplete.</summary>
+/// <param name="Id">Its entry in <see cref="Baseline.Gaps"/>.</param>
+/// <param name="Reason">The explanation, as a clause.</param>
+public sealed record KnownGap(string Id, string Reason);

@@ -592,6 +592,12 @@ public sealed record CodeFinding(
     /// <summary>One of the <see cref="CodeDependency.ClientIds"/> of its client; null if it names none.</summary>
     public string? ClientId { get; init; }
 
+    /// <summary>The first sentence of the <see cref="Statement"/>.</summary>
+    public string Problem { get; init; } = Message;
+
+    /// <summary>The sentence that ends the message if it fits; null if there is none.</summary>
+    public string? Action { get; init; }
+
     /// <summary>The sentences of the <see cref="Statement"/> that follow the problem; null if there are none.</summary>
     public string? Consequence { get; init; }
 
@@ -615,4 +621,15 @@ public sealed record CodeFinding(
 
     /// <summary>The risk acceptance that is declared in code; null if there is none.</summary>
     public DeclaredAcceptance? Stated { get; init; }
+
+    /// <summary>Returns the result of the same rule with the text for one deployment.</summary>
+    internal CodeFinding WithText(RuleMessage text) =>
+        this with
+        {
+            Problem = text.Problem,
+            Consequence = text.Consequence,
+            Action = text.Action,
+            Statement = text.FormatStatement(),
+            Message = text.Format(keepsConsequence: IsReplicated),
+        };
 }

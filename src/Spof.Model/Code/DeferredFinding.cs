@@ -5,9 +5,7 @@ namespace Spof.Model;
 /// matched to the workloads in the deployment manifests.
 /// </summary>
 /// <param name="Finding">The finding, based on the code alone.</param>
-/// <param name="Problem">The first sentence of its message.</param>
-/// <param name="Action">The last sentence of its message; null if it has only one.</param>
-public sealed record DeferredFinding(CodeFinding Finding, string Problem, string? Action)
+public sealed record DeferredFinding(CodeFinding Finding)
 {
     /// <summary>The end of a <see cref="SharedPath"/> that continues with a setting whose value is unknown.</summary>
     public const string UnknownSubfolder = "/*";

@@ -38,6 +38,9 @@ public sealed record ProgramAnalysisResult
     /// <inheritdoc cref="CodeProject.SupersededDependencies"/>
     public ImmutableArray<string> SupersededDependencies { get; init; } = [];
 
+    /// <summary>The names of the <c>DbContext</c> classes that use the connections of another client, by the ID of that dependency.</summary>
+    public Dictionary<string, ImmutableArray<string>> ContextsByDependencyId { get; init; } = [];
+
     /// <inheritdoc cref="CodeProject.ConditionalDependencies"/>
     public ImmutableArray<ConditionalDependency> ConditionalDependencies { get; init; } = [];
 

@@ -99,6 +99,13 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     /// <summary>The number of affected files. Each counts as one unknown value in the coverage.</summary>
     public int Files { get; init; } = 1;
 
+    /// <summary>
+    /// Identifies the gap in a baseline by its kind and the name of its file, such as <c>rendering:main.bicep</c>. Moving the file
+    /// and rewording the reason keep it.
+    /// </summary>
+    [JsonIgnore]
+    public string Id => $"{(IsRequiredValue ? "value" : Subject.ToString().ToLowerInvariant())}:{Path.GetFileName(At.Path)}";
+
     [JsonIgnore]
     public bool IsError => Kind == GapKind.Error;
 
@@ -174,6 +181,13 @@ public sealed record UnknownFact(string What, string Reason, SourcePosition? At 
 
     /// <summary>The start of the <see cref="What"/> value for the project that a .NET workload runs. Its name follows.</summary>
     public const string ProgramSubjectPrefix = "the program of ";
+
+    /// <summary>For an unresolved call, the type or package that it calls; null if that is unknown.</summary>
+    public string? Client { get; init; }
+
+    /// <summary>True for an unresolved call into a package that was not found, so that a restore may resolve it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsInMissingPackage { get; init; }
 
     /// <summary>The id of the workload or route whose destination is unknown because of this value; otherwise null.</summary>
     [JsonIgnore]

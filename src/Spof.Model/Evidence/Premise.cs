@@ -52,6 +52,12 @@ public enum PremiseKind
 /// <param name="At">The line that shows or suggests it; null if there is none.</param>
 public sealed record Premise(PremiseKind Kind, string Statement, PremiseBasis Basis, SourcePosition? At = null)
 {
+    /// <summary>
+    /// Its <see cref="PremiseCode"/> and its subjects, by which users answer it under <c>premises</c>; null if another section
+    /// of <c>spof.yml</c> holds the answer, or none does.
+    /// </summary>
+    public string? Id { get; init; }
+
     /// <summary>True if neither the files nor the user state it.</summary>
     [JsonIgnore]
     public bool IsOpen => Basis >= PremiseBasis.Guessed;

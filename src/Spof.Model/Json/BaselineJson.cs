@@ -40,7 +40,8 @@ public static class BaselineJson
             baseline.Packages.Found,
             baseline.Packages.Missing,
             baseline.WithoutPackages is { } withoutPackages ? ToDocument(withoutPackages) : null,
-            baseline.OmitsParts ? true : null
+            baseline.OmitsParts ? true : null,
+            baseline.UnreadReasons.IsEmpty ? null : baseline.UnreadReasons
         );
 
     private static Baseline FromDocument(BaselineDocument document) =>
@@ -57,6 +58,7 @@ public static class BaselineJson
             Gaps = document.Gaps ?? [],
             RetryingClients = document.RetryingClients ?? [],
             UnreadHashes = document.UnreadHashes,
+            UnreadReasons = document.UnreadReasons ?? [],
             OmitsParts = document.OmitsParts ?? false,
             Packages = new(document.FoundPackages ?? [], document.MissingPackages ?? []),
             WithoutPackages = document.WithoutPackages is { } withoutPackages ? FromDocument(withoutPackages) : null,
@@ -78,5 +80,6 @@ internal sealed record BaselineDocument(
     ImmutableArray<string>? FoundPackages = null,
     ImmutableArray<ProjectPackages>? MissingPackages = null,
     BaselineDocument? WithoutPackages = null,
-    bool? OmitsParts = null
+    bool? OmitsParts = null,
+    ImmutableArray<string>? UnreadReasons = null
 );

@@ -115,6 +115,8 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
             Pack(unknown.What);
             Pack(unknown.Reason);
             Pack(unknown.At);
+            Pack(unknown.Client);
+            Write(unknown.IsInMissingPackage);
         }
 
         private void Pack(Evidence? evidence)
@@ -202,7 +204,12 @@ internal sealed class PackedEntriesConverter : JsonConverter<ImmutableArray<Prog
                 WritesAt = ReadPosition(),
             };
 
-        private UnknownFact ReadUnknownFact() => new(What: ReadSharedString()!, Reason: ReadSharedString()!, At: ReadPosition());
+        private UnknownFact ReadUnknownFact() =>
+            new(What: ReadSharedString()!, Reason: ReadSharedString()!, At: ReadPosition())
+            {
+                Client = ReadSharedString(),
+                IsInMissingPackage = ReadBoolean(),
+            };
 
         private SettingCondition? ReadCondition() =>
             ReadSharedString() is { } key

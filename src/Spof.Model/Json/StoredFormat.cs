@@ -30,13 +30,26 @@ internal sealed record StoredFormat(
     ];
 
     public static StoredFormat Baseline { get; } =
-        new("baseline version", new(4, 0), [(First, AddComponentsMigration.Apply), (new(3, 0), OmittedPartsMigration.Apply)]);
+        new(
+            "baseline version",
+            new(4, 0),
+            [
+                (First, AddComponentsMigration.Apply),
+                (new(3, 0), OmittedPartsMigration.Apply),
+                (new(3, 0), UnreadReasonsMigration.Apply),
+            ]
+        );
 
-    public static StoredFormat Result { get; } = new("schema version", Version.Parse(SpofJson.SchemaVersion), SystemMigrations);
+    public static StoredFormat Result { get; } =
+        new("schema version", Version.Parse(SpofJson.SchemaVersion), [.. SystemMigrations, (new(1, 1), AddCodesMigration.Apply)]);
 
     /// <summary>The body of a fragment. Its version is in the header.</summary>
     public static StoredFormat Fragment { get; } =
-        new("format version", new(FragmentHeader.CurrentFormatVersion, 0), SystemMigrations);
+        new(
+            "format version",
+            new(FragmentHeader.CurrentFormatVersion, 0),
+            [.. SystemMigrations, (new(2, 0), AddCodesMigration.Apply)]
+        );
 
     /// <summary>Returns the text of a member of the root object; null if there is no such member.</summary>
     /// <exception cref="JsonException">The text before the member is not valid JSON.</exception>
@@ -70,7 +83,7 @@ internal sealed record StoredFormat(
     public ReadOnlySpan<byte> Migrate(ReadOnlySpan<byte> json, string declaredVersion)
     {
         var version = ParseVersion(declaredVersion);
-        if (version == First && Migrations == SystemMigrations && AddPremisesMigration.IsNeeded(json))
+        if (version == First && Migrations[0].Last == WithoutPremises && AddPremisesMigration.IsNeeded(json))
         {
             version = WithoutPremises;
         }

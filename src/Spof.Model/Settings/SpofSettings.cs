@@ -164,10 +164,10 @@ public sealed record LinkSetting(string From, string To, DependencyStrength? Str
 }
 
 /// <summary>The user's answer to a premise that no other section of <c>spof.yml</c> sets.</summary>
-/// <param name="Statement">The premise as reports print it. Quotation marks are optional.</param>
+/// <param name="Id">The <see cref="Premise.Id"/>.</param>
 /// <param name="IsTrue">True to confirm the premise; false to deny it, which removes the findings that require it.</param>
 /// <param name="At">The location of the setting.</param>
-public sealed record PremiseSetting(string Statement, bool IsTrue, SourcePosition At)
+public sealed record PremiseSetting(string Id, bool IsTrue, SourcePosition At)
 {
     /// <summary>In a merged system, the repository of the entry. Its denial applies only to the components of that repository.</summary>
     public string? Repository { get; init; }

@@ -95,7 +95,7 @@ internal static class ChangeText
         var currentCoverage = DisplayText.FormatCoverage(assessment.System.Coverage.Share);
         if (assessment.Changes?.KnownGaps is [_, ..] knownGaps)
         {
-            yield return $"Incomplete, as before this change: {Phrases.FormatList(knownGaps, 2)}.";
+            yield return $"Incomplete, as before this change: {Phrases.FormatList(knownGaps.Select(gap => gap.Reason), 2)}.";
         }
         else if (assessment.Basis != AssessmentBasis.Deployment)
         {

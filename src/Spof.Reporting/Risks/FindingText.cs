@@ -6,12 +6,15 @@ namespace Spof.Reporting;
 internal static class FindingText
 {
     /// <summary>Returns the problem, its consequence, and the guess on which they depend.</summary>
-    public static string Describe(Finding finding)
+    /// <param name="finding">The finding.</param>
+    /// <param name="omitsConsequence">True if the reader has just seen the same consequence.</param>
+    /// <param name="omitsCallPath">True if the reader has just seen the same routes.</param>
+    public static string Describe(Finding finding, bool omitsConsequence = false, bool omitsCallPath = false)
     {
         string?[] sentences =
         [
-            finding.Statement,
-            DescribeAffectedRoutes(finding),
+            omitsConsequence ? finding.Problem : finding.Statement,
+            omitsCallPath && finding.CallPath is not null ? null : DescribeAffectedRoutes(finding),
             DescribePossibleLoss(finding.PossibleLoss, finding.Modes is [OperationMode.Start] ? "" : "more "),
             DescribeCondition(finding),
             finding is { IsAccepted: false, Acceptance: { } expired }
@@ -37,10 +40,14 @@ internal static class FindingText
         finding.Condition switch
         {
             null => null,
-            var condition when finding.Statement.StartsWith(condition, StringComparison.Ordinal) =>
-                "This assumes that nothing outside the scanned files changes that.",
+            _ when IsOwnPremiseGuessed(finding) => "This assumes that nothing outside the scanned files changes that.",
             var condition => $"This assumes that {condition}.",
         };
+
+    /// <summary>Returns true if the guess is the replica count of the component, which the problem already states.</summary>
+    private static bool IsOwnPremiseGuessed(Finding finding) =>
+        finding is { Class: FailureClass.Instance, Properties: { Instances: "1", Cause: null, Cluster: null } }
+        && finding.Premises.FirstOrDefault(premise => premise.IsOpen)?.Kind == PremiseKind.Redundancy;
 
     /// <summary>Names one of the routes or jobs that fail, because a count alone does not say what users lose.</summary>
     private static string? DescribeAffectedRoutes(Finding finding)

@@ -26,7 +26,13 @@ internal sealed class RiskDescriber(Assessment assessment)
         var singles = findings.FindAll(f =>
             f is { Condition: null, GuessedServiceIds: null } && FindingCause.FromFinding(f).IsSingleInstance
         );
-        var head = singles.Count > 1 ? DescribeSingleInstances(singles) : DescribeOne(findings[0], head: null);
+        var withoutRetries = findings.FindAll(f =>
+            f is { Rule.Use: RequiredUse.FailingCall, Condition: null, Properties.MissedException: null }
+        );
+        var head =
+            singles.Count > 1 ? DescribeSingleInstances(singles)
+            : withoutRetries.Count > 1 ? DescribeClientsWithoutRetries(withoutRetries)
+            : DescribeOne(findings[0], head: null);
         var all = findings.Except(head.Findings).Concat(clients).ToList();
 
         // The failure of a server adds nothing to the crash that is its cause.
@@ -68,11 +74,11 @@ internal sealed class RiskDescriber(Assessment assessment)
         var row = _rowsByFinding[finding.Fingerprint].FirstOrDefault();
         var first = head?.Findings[0];
         var isBelowServer = row?.Failure is not null && row.Failure == first?.Fingerprint && head!.Findings.Count == 1;
-        var stated = finding with
-        {
-            Statement = finding.IsAboutFailure || finding.Consequence != first?.Consequence ? finding.Statement : finding.Problem,
-            CallPath = isBelowServer && finding.CallPath?.EntryCount == CountDown(row!, first!) ? null : finding.CallPath,
-        };
+        var text = FindingText.Describe(
+            finding,
+            omitsConsequence: !finding.IsAboutFailure && finding.Consequence == first?.Consequence,
+            omitsCallPath: isBelowServer && finding.CallPath?.EntryCount == CountDown(row!, first!)
+        );
         var namesServer = finding is { Rule.Subject: RuleSubject.Client, Properties.IsDatabase: true } && !isBelowServer;
         var server = namesServer && row is { Loss.Kind: not LossKind.Failover } ? $" Its server is '{row.Name}'." : "";
         var owner =
@@ -81,7 +87,7 @@ internal sealed class RiskDescriber(Assessment assessment)
                 : "";
         return new(
             [finding],
-            owner + FindingText.Describe(stated) + server,
+            owner + text + server,
             [.. FindingText.GetLines(finding).Take(finding.RuleId == head?.RuleId ? 1 : int.MaxValue)],
             [.. new[] { FormatFix(finding) }.Except(head?.Fixes ?? [])]
         );
@@ -92,6 +98,33 @@ internal sealed class RiskDescriber(Assessment assessment)
                 : failure
                     .Services.Where(service => service.Backends is null)
                     .Sum(service => service.Routes.Length + service.Jobs.Length);
+    }
+
+    /// <summary>Describes clients that lack retries as one decision with one fix, first those that fail the most routes.</summary>
+    private Risk DescribeClientsWithoutRetries(List<Finding> findings)
+    {
+        findings = [.. findings.OrderByDescending(finding => finding.CallPath?.EntryCount)];
+        var namesakes = findings.ToLookup(GetName);
+        var (clients, effect) = findings[0].Properties.IsDatabase
+            ? ("database clients", "Their queries fail during a failover.")
+            : ("clients", "A short outage fails their calls.");
+        var actions = findings.Select(FindingText.DescribeAction).Distinct().ToList();
+        return new(
+            findings,
+            $"{findings.Count} {clients} do not retry: {FormatNames(findings.Select(DescribeWithLoss).Distinct())}. {effect}",
+            [.. findings.SelectMany(finding => FindingText.GetLines(finding).Take(1)).DistinctBy(line => line.At).Take(MaxParts)],
+            [$"Fix: {(actions is [var only] ? only : "add retries, and repeat a write only if it was not sent.")}"]
+        );
+
+        string DescribeWithLoss(Finding finding)
+        {
+            var name = namesakes[GetName(finding)].Any(other => GetOwner(other) != GetOwner(finding))
+                ? $"{GetName(finding)} in {GetOwner(finding)}"
+                : GetName(finding);
+            return finding.CallPath is { EntryCount: var count }
+                ? $"{name} ({Phrases.FormatCount(count, "route or job", "routes or jobs")})"
+                : name;
+        }
     }
 
     /// <summary>Describes components whose only problem is that they run one instance in one sentence.</summary>

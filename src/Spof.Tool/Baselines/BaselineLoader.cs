@@ -33,7 +33,7 @@ internal sealed class BaselineLoader(
                 ? StoredFile.ReadUtf8(path)
                 : throw new UserError($"'{path}' does not exist. Run 'spof baseline create' to create a baseline.");
             return BaselineJson.Read(text)
-                ?? BaselineBuilder.Build(Analysis.Findings.CodeRuleFindings.RestoreParts(SpofJson.Read(text)));
+                ?? BaselineBuilder.Build(Analysis.Findings.OmittedPartsMigration.RestoreParts(SpofJson.Read(text)));
         }
         catch (JsonException problem)
         {

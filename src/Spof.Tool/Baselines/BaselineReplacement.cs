@@ -68,8 +68,8 @@ internal static class BaselineReplacement
 
         var hasNewGap =
             created.Broken.Except(existing.Broken).Any()
-            || created.Unread.Except(existing.Unread).Any()
-            || created.Source!.System.Inputs.IsEmpty;
+            || Analysis.Changes.BaselineBuilder.FindNewUnreadInputs(existing, created.Source!.System).Count > 0
+            || created.Source.System.Inputs.IsEmpty;
         return hasNewGap ? scope.FindMissingInput(created.Source!) : null;
     }
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Spof.Analysis.Findings;
 using Spof.Files;
 using Spof.Tool.Scanning;
 
@@ -43,7 +44,9 @@ internal sealed partial class ChangedLines(ScanRequest request, string commit)
             calls[(finding.TargetId, finding.NodeId)].SelectMany(d => d.Evidence);
 
         Finding Move(Finding finding) =>
-            moved.GetValueOrDefault(finding.Fingerprint) is { } line ? finding with { ChangedLine = line } : finding;
+            moved.GetValueOrDefault(finding.Fingerprint) is { } line
+                ? FindingDecider.Decide(finding, finding.Status with { ChangedLine = line })
+                : finding;
     }
 
     [GeneratedRegex(@"^@@ \S+ \+(?<first>\d+)(,(?<count>\d+))? @@", RegexOptions.Multiline)]

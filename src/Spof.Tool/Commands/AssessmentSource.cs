@@ -53,7 +53,7 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     {
         try
         {
-            var result = Analysis.Findings.CodeRuleFindings.RestoreParts(SpofJson.Read(StoredFile.ReadUtf8(path)));
+            var result = Analysis.Findings.OmittedPartsMigration.RestoreParts(SpofJson.Read(StoredFile.ReadUtf8(path)));
             return Analysis.FailureSimulator.CanSimulateAllAdvice(result)
                 ? result
                 : throw new JsonException("It recommends a fix that its system does not allow.");

@@ -1,9 +1,11 @@
+using System.Collections.Immutable;
+using Spof.Analysis.Findings;
 using Spof.Shared;
 
 namespace Spof.Tool.Scanning;
 
 /// <summary>
-/// Puts the text beside a location in parentheses if it describes that line instead of quoting it, as for a default. The line
+/// Finds the text beside a location that describes that line instead of quoting it, as for a default. The line
 /// itself is not shown, because a manifest can hold a secret anywhere.
 /// </summary>
 /// <param name="readFile">Returns the text of a scanned file, or null if it is not on disk.</param>
@@ -23,12 +25,8 @@ internal sealed class QuotedLines(Func<string, string?> readFile)
     private Finding Mark(Finding finding)
     {
         var lines = finding is { KeyEvidence.IsEmpty: true, PrimaryEvidence: { } primary } ? [primary] : finding.KeyEvidence;
-        return lines.Any(IsDescription)
-            ? finding with
-            {
-                KeyEvidence = [.. lines.Select(line => IsDescription(line) ? line with { Text = $"({line.Text})" } : line)],
-            }
-            : finding;
+        ImmutableArray<Evidence> described = [.. lines.Where(IsDescription)];
+        return described.IsEmpty ? finding : FindingDecider.Decide(finding, finding.Status with { DescribedLines = described });
     }
 
     private bool IsDescription(Evidence evidence) =>

@@ -1,3 +1,4 @@
+using Spof.Analysis.Findings;
 using Spof.Files;
 using Spof.Fixing;
 using Spof.Tool.Output;
@@ -45,6 +46,7 @@ internal static class ReportFixes
         var fixes = await new FixPlanner(system, options, cancellationToken).ListIndependentFixesAsync(findings);
         return assessment with { Findings = [.. assessment.Findings.Select(AddEdit)] };
 
-        Finding AddEdit(Finding finding) => finding with { Edit = fixes.Find(fix => ReferenceEquals(fix.Finding, finding)) };
+        Finding AddEdit(Finding finding) =>
+            FindingDecider.Decide(finding, finding.Status with { Edit = fixes.Find(fix => fix.Finding == finding) });
     }
 }

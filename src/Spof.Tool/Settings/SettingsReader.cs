@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Spof.Manifests.Yaml;
+using Spof.Model.Json.Migrations;
 using static Spof.Tool.Settings.YamlValues;
 
 namespace Spof.Tool.Settings;
@@ -70,7 +71,7 @@ internal static class SettingsReader
                 ? Path.Combine(Path.GetDirectoryName(path) ?? "", baseline)
                 : null,
         };
-        if (settings.Premises.Except(settings.Premises.DistinctBy(premise => premise.Statement)).FirstOrDefault() is { } repeated)
+        if (settings.Premises.Except(settings.Premises.DistinctBy(premise => premise.Id)).FirstOrDefault() is { } repeated)
         {
             throw new SettingsException(repeated.At, "an earlier entry under 'premises' already confirms or denies this");
         }
@@ -225,8 +226,8 @@ internal static class SettingsReader
         ValidateKeys(node, "each of 'premises'", "confirm", "deny");
         return (GetOptionalString(node, "confirm"), GetOptionalString(node, "deny")) switch
         {
-            ({ } statement, null) => new(statement, IsTrue: true, node.At),
-            (null, { } statement) => new(statement, IsTrue: false, node.At),
+            ({ } text, null) => new(PremiseSentenceMigration.FindId(text) ?? text, IsTrue: true, node.At),
+            (null, { } text) => new(PremiseSentenceMigration.FindId(text) ?? text, IsTrue: false, node.At),
             _ => throw new SettingsException(node.At, "each of 'premises' must have either 'confirm' or 'deny'"),
         };
     }

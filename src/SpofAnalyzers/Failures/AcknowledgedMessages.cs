@@ -100,9 +100,11 @@ internal sealed class AcknowledgedMessages(FactContext context, CancellationToke
             .FirstOrDefault(calls => calls.Count > 0)
         ?? [];
 
-    /// <summary>Returns true if the first call always runs before the second.</summary>
+    /// <summary>Returns true if the first call always runs before the second. A handler can run without the rest of its try block.</summary>
     private static bool Precedes(IOperation first, IOperation second) =>
-        first.Syntax.Span.End <= second.Syntax.SpanStart && IsOnEveryPathThrough(first, second);
+        first.Syntax.Span.End <= second.Syntax.SpanStart
+        && IsOnEveryPathThrough(first, second)
+        && first.GetAncestors().First(outer => outer.Syntax.Contains(second.Syntax)) is not ITryOperation;
 
     /// <summary>Returns true if no branch, loop or handler contains a call without also containing the other code.</summary>
     private static bool IsOnEveryPathThrough(IOperation call, IOperation other) =>

@@ -8,6 +8,7 @@ internal enum ReasonKind
     NotAwaited,
     Handled,
     Outbox,
+    MissingPackage,
 }
 
 /// <summary>Explains why a call is not a hard dependency, or why it is unresolved.</summary>
@@ -28,6 +29,16 @@ internal sealed record CallReason(string Text, ReasonKind Kind)
 
     public static CallReason Outbox { get; } =
         new("an outbox keeps the messages until the broker is available", ReasonKind.Outbox);
+
+    /// <summary>The type or package that an unresolved call belongs to; null if that is unknown.</summary>
+    public string? Client { get; init; }
+
+    /// <summary>Explains an unresolved call into a package that was not found.</summary>
+    public static CallReason InMissingPackage(string text, string? client = null) =>
+        new(text, ReasonKind.MissingPackage) { Client = client };
+
+    /// <summary>Explains an unresolved call of a type or package.</summary>
+    public static CallReason OfClient(string client, string text) => new(text, ReasonKind.Other) { Client = client };
 
     public static implicit operator CallReason(string text) => new(text, ReasonKind.Other);
 }

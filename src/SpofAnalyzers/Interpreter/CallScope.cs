@@ -129,10 +129,10 @@ internal sealed record CallScope(CallGraph Graph, CallNode Node, SyntaxNode Loca
     public void AddRemoteCall(RemoteCall call) => Add(CreateEdge() with { RemoteCall = call });
 
     /// <summary>Records that a call could not be followed, so that its dependencies are unknown.</summary>
-    public void AddUnresolvedCall(string reason) => Add(CreateEdge() with { Reason = reason });
+    public void AddUnresolvedCall(CallReason reason) => Add(CreateEdge() with { Reason = reason });
 
     /// <summary>Records a call into a package that may contact a server of its own.</summary>
-    public void AddPackageCall(string reason, UnresolvedTarget target = UnresolvedTarget.Package) =>
+    public void AddPackageCall(CallReason reason, UnresolvedTarget target = UnresolvedTarget.Package) =>
         Add(CreateEdge() with { Reason = reason, Target = target });
 
     private CallEdge CreateEdge(CallNode? callee = null) =>

@@ -16,7 +16,15 @@ internal sealed class HarmAnalysis(
             memory.Member is { } member && SharedOptions.MayBeInjected(member.ContainingType, context, cancellationToken);
         if (isSimpleValue && !isSetting)
         {
-            return evidence with { HarmlessReason = "it is a single value, not a collection of records" };
+            return usage.IsRunningTotal()
+                ? evidence with
+                {
+                    Harm = StateHarm.Record,
+                }
+                : evidence with
+                {
+                    HarmlessReason = "it is a single value, not a collection of records",
+                };
         }
 
         if (evidence.IsOnlyForWorker)
@@ -62,7 +70,10 @@ internal sealed class HarmAnalysis(
             && !otherReaders.Except(usage.Lifetime.FindRemovingEntryPoints()).Any();
         var isLasting = seconds > EntryLifetime.MaxShortSeconds && !isUsedOnce && !reads.Exists(usage.Dequeues);
         var isStored = isLasting && !starts.TrueForAll(CodeTriggers.IsMiddleware);
-        var isRecord = isStored && !starts.TrueForAll(CodeTriggers.IsGetRoute) && memory.Reads.Any(usage.SelectsEntry);
+        var isRecord =
+            isStored
+            && !starts.TrueForAll(CodeTriggers.IsGetRoute)
+            && (memory.Reads.Any(usage.SelectsEntry) || usage.ListsUnsavedEntries());
         var isUsedAsData = isRecord && !evidence.IsCount && (isNeeded || reads.Exists(usage.ReturnsEntry));
         if (isBarrier && !isUsedAsData)
         {

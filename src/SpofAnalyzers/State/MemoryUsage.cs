@@ -87,6 +87,15 @@ internal sealed class MemoryUsage
     public bool ReturnsEntry(MemoryAccess read) =>
         _reads.Reaches(read, value => value.Type?.SpecialType != SpecialType.System_Boolean && IsResponseOrRecord(value));
 
+    /// <summary>Returns true if a route answers with the entries, and another does nothing but add one.</summary>
+    public bool ListsUnsavedEntries() => _memory.Writes.Any(_writes.IsOnlyEffectOfRoute) && _memory.Reads.Any(ReturnsEntry);
+
+    /// <summary>Returns true for a number such as a balance: a route only adds its input to it, and a later request depends on it.</summary>
+    public bool IsRunningTotal() =>
+        IsNumber(_memory.Type)
+        && _memory.Writes.Any(write => Accumulates(write) && !IsCount(write) && _writes.IsOnlyEffectOfCommand(write))
+        && _memory.Reads.Any(read => ReturnsEntry(read) || _reads.HasEffect(read, ReadEffects.Decision));
+
     /// <summary>Finds a request that saves a change and evicts a long-lived copy, which other requests load on a miss.</summary>
     public StateEvidence? FindEviction()
     {
@@ -246,11 +255,13 @@ internal sealed class MemoryUsage
             && (_origins.Trace(write.Values).Has(ValueSources.Previous) || !_transient.IsScratchRead(read));
     }
 
+    private bool Accumulates(MemoryAccess write) =>
+        write.Kind == ContainerOperation.Update || _origins.Trace(write.Values).Has(ValueSources.Previous);
+
     private bool IsCount(MemoryAccess write) =>
         IsNumber(_memory.ElementType)
-        && _origins.Trace(write.Values) is var value
-        && (write.Kind == ContainerOperation.Update || value.Has(ValueSources.Previous))
-        && value.Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs);
+        && Accumulates(write)
+        && _origins.Trace(write.Values).Inputs.IsSubsetOf(_origins.Trace(write.Key).Inputs);
 
     /// <summary>Finds a number that requests increment and hand out. Two instances issue the same numbers.</summary>
     public StateEvidence? FindSequence()
@@ -266,6 +277,7 @@ internal sealed class MemoryUsage
 
         var increment = _memory
             .Writes.Where(IsIncrement)
+            .Concat(_memory.Reads.Where(FollowsIncrement))
             .FirstOrDefault(write =>
                 _reads.HasEffect(write, ReadEffects.Output)
                 && !_reads.Reaches(write, use => use is IBinaryOperation { OperatorKind: BinaryOperatorKind.Remainder })
@@ -276,9 +288,31 @@ internal sealed class MemoryUsage
             : new(increment.Site, increment.Site, IsCertain: true)
             {
                 MissEffect = "repeats numbers",
-                Harm = _reads.Reaches(increment, IsSaved) ? StateHarm.Record : StateHarm.None,
+                Harm = _reads.Reaches(increment, IsSaved) || IsGivenToCaller(increment) ? StateHarm.Record : StateHarm.None,
             };
     }
+
+    private bool FollowsIncrement(MemoryAccess read) =>
+        _memory.Writes.Any(write =>
+            IsIncrement(write)
+            && write.Site.GetEnclosingFunction() == read.Site.GetEnclosingFunction()
+            && write.Site.Syntax.Span.End <= read.Site.Syntax.SpanStart
+        );
+
+    /// <summary>A GET shows a counter. The key of an entry in memory is lost with that entry, which has its own finding.</summary>
+    private bool IsGivenToCaller(MemoryAccess increment) =>
+        _writes.RunsOnlyForCommands(increment)
+        && !Callees
+            .GetCalls(increment.Site.GetEnclosingFunction())
+            .Select(call => call.Instance)
+            .Concat(
+                increment
+                    .Site.GetEnclosingFunction()
+                    .Descendants()
+                    .OfType<IPropertyReferenceOperation>()
+                    .Select(use => use.Instance)
+            )
+            .Any(target => target is IMemberReferenceOperation && ContainerOperations.IsContainerOrChannelEnd(target.Type));
 
     private static bool IsResponseOrRecord(IOperation value) =>
         (value.Parent is IReturnOperation && CodeTriggers.Find(value) == CodeTrigger.Request) || IsSaved(value);
@@ -428,7 +462,10 @@ internal sealed class MemoryUsage
         );
 
     private static bool IsIncrement(MemoryAccess write) =>
-        write.Site is { Kind: OperationKind.Increment } or IInvocationOperation { TargetMethod.Name: "Increment" };
+        write.Site
+            is { Kind: OperationKind.Increment }
+                or ICompoundAssignmentOperation { OperatorKind: BinaryOperatorKind.Add, Value.ConstantValue.Value: 1 }
+                or IInvocationOperation { TargetMethod.Name: "Increment" };
 
     private static bool IsNumber(ITypeSymbol type) =>
         type.SpecialType is >= SpecialType.System_SByte and <= SpecialType.System_Double;

@@ -75,6 +75,21 @@ internal sealed class WriteAnalysis(
             && paths.GetLeaves().All(site => CodeTriggers.Find(site) == CodeTrigger.Request);
     }
 
+    /// <summary>Returns true if only routes that change something run a write, which excludes GET routes and middleware.</summary>
+    public bool RunsOnlyForCommands(MemoryAccess write) =>
+        SearchCallers(write) is { IsCutShort: false } paths
+        && paths
+            .GetLeaves()
+            .All(site =>
+                CodeTriggers.Find(site) == CodeTrigger.Request
+                && !CodeTriggers.IsGetRoute(site)
+                && !CodeTriggers.IsMiddleware(site)
+            );
+
+    /// <summary>Like <see cref="RunsOnlyForCommands"/>, and no function on the way makes a call that could also save the value.</summary>
+    public bool IsOnlyEffectOfCommand(MemoryAccess write) =>
+        RunsOnlyForCommands(write) && !MaySave(SearchCallers(write).GetNodes().ToList());
+
     /// <summary>Returns true if the key or the value of a write contains a random number on some call path.</summary>
     public bool HasRandomPart(MemoryAccess write) =>
         SearchFrames(CreateFrame(write), write).GetNodes().Any(frame => frame.Key.Union(frame.Value).Has(ValueSources.Random));
@@ -207,7 +222,7 @@ internal sealed class WriteAnalysis(
             && memory.Shape == StateShape.Scalar
             && write.Values is [IAwaitOperation]
             && !value.Inputs.Any(input => input is IParameterSymbol);
-        if (isFetchedAgain || misses.RecordsCheck(site) || RecordsSetup(site))
+        if (isFetchedAgain || misses.RecordsCheck(site) || SetupMarks.IsMark(site, memory, context))
         {
             return WriteEffect.Reloads;
         }
@@ -233,14 +248,6 @@ internal sealed class WriteAnalysis(
             ? WriteEffect.None
             : null;
     }
-
-    /// <summary>Returns true for a mark that only keeps an idempotent call from being repeated.</summary>
-    private bool RecordsSetup(IOperation write) =>
-        write.GetAncestors().OfType<IConditionalOperation>().FirstOrDefault() is { WhenFalse: null } guard
-        && memory.Reads.All(read => read.Site == write || guard.Condition.Syntax.Contains(read.Site.Syntax))
-        && Callees.GetCalls(guard.WhenTrue).Where(call => call != write).ToList()
-            is [{ TargetMethod: { DeclaringSyntaxReferences.IsEmpty: true, Name: var name } }]
-        && (name is "CreateDirectory" or "PutAsync" || name.Contains("IfNotExists"));
 
     /// <summary>Returns true for a time, or an expiring mark or count, that a function checks and renews. Its loss lifts a limit early.</summary>
     private bool IsThrottle(Frame frame, MemoryAccess write) =>

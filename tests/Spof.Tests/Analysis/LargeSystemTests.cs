@@ -29,8 +29,9 @@ public sealed class LargeSystemTests
             system.AddComponent(id).AddEntryPoint(id).AddUnresolvedCall(id, $"address of {id}");
         }
 
-        var analysis = TargetAnalysis.AnalyzeTarget(system.Build().Targets[0], Options, CancellationToken.None);
-        var findings = SystemFindings.FindInTarget(analysis, new CriticalStateFinder([]));
+        var built = system.Build();
+        var analysis = TargetAnalysis.AnalyzeTarget(built.Targets[0], Options, CancellationToken.None);
+        var findings = new SystemFindings(built, [analysis], new([])).All;
         Assert.Equal(serviceCount, findings.Count(finding => finding.MayBeDown.Length > 0));
         return analysis.UnresolvedCallExposure.SimulationCount;
     }

@@ -155,7 +155,7 @@ public sealed class QualityGateTests
         string[] names = ["db", "db", "cache", "queue"];
         var assessment = CreateAssessment(Target) with
         {
-            Findings = [.. names.Select(name => CreateFinding(level, ChangeAddsUnknown) with { NodeName = name })],
+            Findings = [.. names.Select(name => new Finding(CreateFinding(level, ChangeAddsUnknown)) { NodeName = name })],
             Changes = new(),
         };
         var inconclusive = CreateInconclusive("the change makes facts about 'db', 'cache' and 1 more unknown (SPOF7071)");

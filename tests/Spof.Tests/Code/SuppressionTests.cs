@@ -129,6 +129,16 @@ public sealed class SuppressionTests
         Assert.Equal(level, GetSeverity(await shop.ReadAsync()));
     }
 
+    [Theory]
+    [InlineData("dotnet_analyzer_diagnostic.severity = error", FindingLevel.Warning)]
+    [InlineData("dotnet_analyzer_diagnostic.category-Reliability.severity = error", FindingLevel.Warning)]
+    [InlineData("dotnet_analyzer_diagnostic.severity = suggestion", FindingLevel.Note)]
+    public async Task A_severity_for_many_rules_only_lowers_a_finding(string setting, FindingLevel level)
+    {
+        using var shop = CreateShop().AddFile(".editorconfig", "[*.cs]\n" + setting);
+        Assert.Equal(level, GetSeverity(await shop.ReadAsync()));
+    }
+
     [Fact]
     public async Task The_nearer_editorconfig_wins_and_a_root_file_ends_the_search()
     {

@@ -51,7 +51,7 @@ public sealed class PackedEntriesTests
         "job Sizes",
         [Need],
         Mapping,
-        [new("needs", "it was not found", Call.At)]
+        [new("needs", "it was not found", Call.At) { Client = "SizeClient", IsInMissingPackage = true }]
     )
     {
         When = [new("Sizes:Enabled", ["true"], IsOneOf: true)],

@@ -34,6 +34,7 @@ public sealed class LostWorkTests
     [InlineData(false, Ack + Save, WorkIsLost)]
     [InlineData(false, Save + Ack, Recovers)]
     [InlineData(false, Save + Ack + Save, Recovers)]
+    [InlineData(false, $"try {{ {Ack} }} catch (FormatException) {{ {Save} }}", Recovers)]
     [InlineData(false, $"if (delivery.Body.IsEmpty) {{ {Ack} return; }} {Save} {Ack}", Recovers)]
     [InlineData(false, $"try {{ {Save} }} {Log} {Ack}", WorkIsLost)]
     [InlineData(false, $"try {{ {Save} }} finally {{ {Ack} }}", WorkIsLost)]

@@ -351,7 +351,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P10",
             "static list of webhook events, appended by an endpoint",
-            "SPOF4001 info",
+            "SPOF4001 warning",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/webhooks", (WebhookEvent hook) =>
@@ -425,7 +425,7 @@ internal static class CriticalStateCriticalCases
         new(
             "P13",
             "static next invoice number",
-            "SPOF4001 info",
+            "SPOF4001 warning",
             """
             var app = WebApplication.CreateBuilder(args).Build();
             app.MapPost("/invoices", (InvoiceRequest request) => new Invoice(Invoices.Next(), request.Customer));

@@ -117,7 +117,11 @@ public sealed class CriticalStateFindingTests
             """
         );
 
-        Assert.Contains("POST /tickets repeats numbers on", Assert.Single(findings).FormatMessage(), StringComparison.Ordinal);
+        Assert.Contains(
+            "POST /tickets repeats numbers after each restart",
+            Assert.Single(findings).FormatMessage(),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

@@ -4,7 +4,7 @@ namespace SpofAnalyzers.Tests.Shared;
 
 public sealed class MessageTextTests
 {
-    private const string Format = "'{0}' has no standby. It's a risk. Add one.";
+    private const string Format = "'{0}' has no standby.\nIt's a risk.\nAdd one.";
 
     [Theory]
     [InlineData(160, " It's a risk. Add one.")]

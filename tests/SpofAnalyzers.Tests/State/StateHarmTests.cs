@@ -230,6 +230,68 @@ public sealed class StateHarmTests
         Assert.Equal(expected, finding.Severity);
     }
 
+    [Theory]
+    [InlineData(Record, "S.L.Add(text);", "return S.L;")]
+    [InlineData(Record, "S.L.Add(text);", "return S.L.ToArray();")]
+    [InlineData(HandOver, "S.L.Add(text); _ = new HttpClient().PostAsync(id, null).Result;", "return S.L;")]
+    public void A_list_that_a_route_returns_is_a_record_unless_a_server_gets_it_too(string harm, string write, string read) =>
+        AssertHarm(harm, "public static readonly List<string> L = [];", write, read);
+
+    [Theory]
+    [InlineData(Record, "S.N += decimal.Parse(text);")]
+    [InlineData(Record, "S.N = S.N - decimal.Parse(text);")]
+    [InlineData(Other, "S.N = decimal.Parse(text);")]
+    [InlineData(Other, "S.N += decimal.Parse(text); _ = new HttpClient().PostAsync(id, null).Result;")]
+    [InlineData(null, "S.N++;")]
+    public void A_total_of_what_callers_gave_is_a_record(string? harm, string write) =>
+        AssertHarm(harm, "public static decimal N;", write, "return S.N;");
+
+    [Theory]
+    [InlineData(DiagnosticSeverity.Warning, """app.MapPost("/invoices", () => $"INV-{Interlocked.Increment(ref S.N)}");""")]
+    [InlineData(DiagnosticSeverity.Warning, """app.MapPost("/invoices", () => Results.Ok(new { Number = S.N += 1 }));""")]
+    [InlineData(DiagnosticSeverity.Warning, """app.MapPost("/invoices", () => { S.N++; return $"INV-{S.N}"; });""")]
+    [InlineData(DiagnosticSeverity.Info, """app.MapGet("/visits", () => ++S.N);""")]
+    public void A_running_number_that_a_caller_is_given_is_a_record(DiagnosticSeverity severity, string route) =>
+        Assert.Equal(severity, Assert.Single(Analyze("public static int N;", "", "return null;", route)).Severity);
+
+    [Theory]
+    [InlineData("if (!S.H.TryAdd(id, (text, DateTime.UtcNow.AddMinutes(10)))) return Results.Conflict(); return Results.Ok();")]
+    [InlineData(
+        "if (S.H.TryGetValue(id, out var held) && held.Until > DateTime.UtcNow) return Results.Conflict(); S.H[id] = (text, DateTime.UtcNow.AddMinutes(10)); return Results.Ok();"
+    )]
+    [InlineData("return S.Hold(id, text) ? Results.Ok() : Results.Conflict();")]
+    public void A_hold_on_a_seat_is_a_warning(string write)
+    {
+        const string Members = """
+            public static readonly ConcurrentDictionary<string, (string User, DateTime Until)> H = new();
+            public static bool Hold(string seat, string user) => H.TryAdd(seat, (user, DateTime.UtcNow.AddMinutes(10)));
+            """;
+
+        var finding = Assert.Single(
+            Analyze(Members, write, "return S.H.TryRemove(id, out var hold) ? Results.Ok() : Results.NotFound();")
+        );
+
+        Assert.Equal(DiagnosticSeverity.Warning, finding.Severity);
+    }
+
+    [Theory]
+    [InlineData(
+        false,
+        "if ((await http.GetAsync(id)).IsSuccessStatusCode) { K.Add(id); return; } await http.PostAsync(id, null); K.Add(id);"
+    )]
+    [InlineData(false, "await http.PutAsync(id, null); K.Add(id);")]
+    [InlineData(true, "await http.PostAsync(id, null); K.Add(id);")]
+    [InlineData(true, "await http.GetAsync(id); K.Add(id); await http.PostAsync(id, null);")]
+    public void A_mark_is_no_state_if_it_only_repeats_what_a_server_knows(bool isState, string work)
+    {
+        var members = $$"""
+            static readonly HashSet<string> K = [];
+            public static async Task Prepare(string id, HttpClient http) { if (K.Contains(id)) { return; } {{work}} }
+            """;
+
+        Assert.Equal(isState, Analyze(members, "return S.Prepare(id, new HttpClient());", "return null;").Length > 0);
+    }
+
     private static void AssertHarm(string? harm, string members, string write, string read, string setup = "")
     {
         var findings = Analyze(members, write, read, setup);

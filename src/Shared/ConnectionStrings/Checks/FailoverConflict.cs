@@ -56,7 +56,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
             ConnectionDriver.OldSqlClient => FindUnsupportedSpelling(connectionString) ?? FindSqlServerConflict(keywords),
             ConnectionDriver.Npgsql => FindNpgsqlMultiHostConflict(keywords, use),
             ConnectionDriver.MySqlData when keywords.Has("loadbalance") => new(
-                "MySql.Data does not support 'Load Balance'. Parsing the connection string throws. Remove the keyword; a host list alone enables failover",
+                "MySql.Data does not support 'Load Balance'.\nParsing the connection string throws.\nRemove the keyword; a host list alone enables failover",
                 "Remove 'Load Balance'."
             ),
             _ => null,
@@ -83,7 +83,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         }
 
         return new(
-            "the Sentinel port is used without 'serviceName'. The client treats the sentinels as Redis servers, so every command fails. Add 'serviceName'",
+            "the Sentinel port is used without 'serviceName'.\nThe client treats the sentinels as Redis servers, so every command fails.\nAdd 'serviceName'",
             "Add 'serviceName' with the name of the primary that the sentinels monitor."
         );
     }
@@ -99,7 +99,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
                 || server.StartsWith("lpc:", StringComparison.OrdinalIgnoreCase);
             return isMultiSubnet && isOtherProtocol
                 ? new(
-                    "'MultiSubnetFailover=true' requires TCP. Opening the connection throws. Remove 'np:' or 'lpc:' from the server name",
+                    "'MultiSubnetFailover=true' requires TCP.\nOpening the connection throws.\nRemove 'np:' or 'lpc:' from the server name",
                     "Connect over TCP. Use the listener's name without 'np:' or 'lpc:'."
                 )
                 : null;
@@ -108,7 +108,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         if (isMultiSubnet)
         {
             return new(
-                "'Failover Partner' conflicts with 'MultiSubnetFailover=true'. Creating the connection throws. Remove one of them",
+                "'Failover Partner' conflicts with 'MultiSubnetFailover=true'.\nCreating the connection throws.\nRemove one of them",
                 "Remove one of the two keywords. Keep 'Failover Partner' for a mirrored database, or 'MultiSubnetFailover' for an availability group listener."
             );
         }
@@ -116,14 +116,14 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         if (string.Equals(keywords["applicationintent"], "ReadOnly", StringComparison.OrdinalIgnoreCase))
         {
             return new(
-                "'Failover Partner' conflicts with 'ApplicationIntent=ReadOnly'. Creating the connection throws. Remove 'ApplicationIntent'",
+                "'Failover Partner' conflicts with 'ApplicationIntent=ReadOnly'.\nCreating the connection throws.\nRemove 'ApplicationIntent'",
                 "Remove 'ApplicationIntent'. A mirrored database has no readable secondary."
             );
         }
 
         return string.IsNullOrEmpty(keywords.GetFirstValue("database", "initialcatalog"))
             ? new(
-                "'Failover Partner' is set without 'Database'. Creating the connection throws. Add the database name",
+                "'Failover Partner' is set without 'Database'.\nCreating the connection throws.\nAdd the database name",
                 "Add the 'Database' keyword."
             )
             : null;
@@ -151,7 +151,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         }
 
         return new(
-            "the listener is used without 'MultiSubnetFailover'. If it spans subnets, connecting can time out after a failover. Add 'MultiSubnetFailover=True'",
+            "the listener is used without 'MultiSubnetFailover'.\nIf it spans subnets, connecting can time out after a failover.\nAdd 'MultiSubnetFailover=True'",
             "Add 'MultiSubnetFailover=True'.",
             IsCertain: false
         );
@@ -169,7 +169,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
                 return new(
                     "System.Data.SqlClient does not support the keyword '"
                         + key
-                        + "'. Creating the connection throws. Spell it '"
+                        + "'.\nCreating the connection throws.\nSpell it '"
                         + acceptedSpelling
                         + "'",
                     "Spell the keyword '" + acceptedSpelling + "'."
@@ -188,7 +188,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         if (isRoleInCode && role is not null && hosts?.IndexOf(',') > 0)
         {
             return new(
-                "before Npgsql 10, a multi-host data source rejects 'Target Session Attributes'. Building it throws. Use BuildMultiHost and WithTargetSession instead",
+                "before Npgsql 10, a multi-host data source rejects 'Target Session Attributes'.\nBuilding it throws.\nUse BuildMultiHost and WithTargetSession instead",
                 "Remove 'Target Session Attributes'. " + SelectPrimaryInCodeAdvice
             );
         }
@@ -208,7 +208,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
             }
 
             return new(
-                "'Target Session Attributes' requires more than one 'Host'. Building the data source throws. Add the standby host or remove the keyword",
+                "'Target Session Attributes' requires more than one 'Host'.\nBuilding the data source throws.\nAdd the standby host or remove the keyword",
                 "Add the standby as a second host, or remove 'Target Session Attributes'."
             );
         }
@@ -226,7 +226,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
         if (role is "standby" or "prefer-standby" or "read-only" && !hasReadOnlyName)
         {
             return new(
-                "'Target Session Attributes' selects a standby. Every write fails there. Select the primary unless the connection only reads",
+                "'Target Session Attributes' selects a standby.\nEvery write fails there.\nSelect the primary unless the connection only reads",
                 "Set 'Target Session Attributes=primary', unless this connection only reads.",
                 IsCertain: writesToPostgreSqlDirectly && use.Options.Contains(ConnectionUse.OnlyConnectionOption)
             );
@@ -251,7 +251,7 @@ internal sealed record FailoverConflict(string Reason, string Fix, bool IsCertai
     private static FailoverConflict CreateMissingRoleConflict(bool isRoleInCode)
     {
         const string Reason =
-            "several hosts are listed without a target role. After a failover, the driver can pick a standby, where writes fail. ";
+            "several hosts are listed without a target role.\nAfter a failover, the driver can pick a standby, where writes fail.\n";
         return isRoleInCode
             ? new(Reason + "Use BuildMultiHost with WithTargetSession", SelectPrimaryInCodeAdvice, IsCertain: false)
             : new(

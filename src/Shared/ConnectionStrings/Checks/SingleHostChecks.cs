@@ -70,8 +70,8 @@ internal static class SingleHostChecks
         }
 
         var reason = isDirect
-            ? $"is bound to '{host}'{locationSuffix} by 'directConnection=true'. It does not fail over. Remove the option and list the replica set members"
-            : $"has the single seed host '{host}'{locationSuffix}. While it is down, a new process cannot connect. List several members or use 'mongodb+srv'";
+            ? $"is bound to '{host}'{locationSuffix} by 'directConnection=true'.\nIt does not fail over.\nRemove the option and list the replica set members"
+            : $"has the single seed host '{host}'{locationSuffix}.\nWhile it is down, a new process cannot connect.\nList several members or use 'mongodb+srv'";
         return new(MongoFailoverAdvice, isDirect ? null : "a running process discovers the other members", reason)
         {
             Host = host,

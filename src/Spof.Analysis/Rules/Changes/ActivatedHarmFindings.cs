@@ -7,7 +7,7 @@ namespace Spof.Analysis.Changes;
 /// <param name="diff">The result and its baseline.</param>
 internal sealed class ActivatedHarmFindings(SystemDiff diff)
 {
-    private readonly CriticalStateFinder _state = new(diff.System.Projects);
+    private readonly ScaleOutObstacles _state = new(diff.System);
 
     public IEnumerable<ChangeFinding> FindAll() =>
         from current in diff.Components
@@ -73,7 +73,7 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
         var isScaledOut = earlier.MaxInstances is { } maximum
             ? maximum == 1 && (current.Facts.MaxInstances ?? current.Facts.Instances) > 1
             : earlier.Instances == 1 && current.Facts.Instances > 1;
-        var blockers = isScaledOut ? Array.FindAll(_state.GetScaleOutBlockers(current.Component), BreaksSecondInstance) : [];
+        var blockers = isScaledOut ? Array.FindAll(_state.GetBlockers(current.Component), BreaksSecondInstance) : [];
         if (blockers.Length == 0)
         {
             return null;
@@ -85,7 +85,7 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
             current,
             "instances",
             $"now runs {current.Component.Instances} instances, which do not share {names}",
-            $"{_state.DescribeFirstStep(current.Component)} first, or keep one instance."
+            $"{ScaleOutSteps.Describe(_state.GetBlockers(current.Component))} first, or keep one instance."
         );
         var code = blockers.Select(blocker => new Evidence(EvidenceLayer.Code, blocker.At!, blocker.Name));
         return finding with { EvidenceChain = [.. finding.EvidenceChain.Take(1), .. code] };

@@ -3,7 +3,7 @@ using Spof.Shared;
 
 namespace Spof.Analysis.Changes;
 
-/// <summary>A finding about a change, before it becomes a <see cref="Finding"/>.</summary>
+/// <summary>A finding about a change, before it becomes a <see cref="Violation"/>.</summary>
 /// <param name="RuleId">One of the change rules.</param>
 /// <param name="NodeId">The ID of the component or target, which may no longer exist.</param>
 /// <param name="NodeName">The name of the component or target.</param>
@@ -43,29 +43,24 @@ internal sealed record ChangeFinding(
     /// <summary>Creates the evidence for a line of a manifest.</summary>
     public static Evidence CreateEvidence(SourcePosition at, string text = "") => new(EvidenceLayer.Manifest, at, text);
 
-    public Finding ToFinding()
+    public ChangeViolation ToViolation()
     {
-        var isRisk = RuleId == RuleIds.ChangeAddsUnknown || IsMinor;
-        var level = SeverityPolicy.Decide(new(isRisk ? FindingEffect.RiskyChange : FindingEffect.HarmfulChange));
-        return SystemFindings.AddTemplateValueEvidence(
-            new Finding
-            {
-                RuleId = RuleId,
-                Rule = new(RuleSubject.Change),
-                Level = level.Level,
-                LevelReasons = level.Reasons,
-                Message = Messages.Shorten($"{Problem} {Remedy.FromText(Fix).GetAction()}"),
-                Statement = Problem,
-                NodeId = NodeId,
-                NodeName = NodeName,
-                TargetId = TargetId,
-                Chain = EvidenceChain,
-                Basis = RuleId == RuleIds.ChangeAddsUnknown ? PremiseBasis.Unknown : PremiseBasis.Read,
-                Verdict = RuleId == RuleIds.ChangeAddsUnknown ? OutageCertainty.Possible : OutageCertainty.Certain,
-                Fix = Fix,
-                Fingerprint = Fingerprints.Compute(RuleId, NodeId, $"{TargetId}/{FingerprintDiscriminator}"),
-                Rank = Ranking.FailureModeRanking.MaxRank,
-            }
-        );
+        var isUnknown = RuleId == RuleIds.ChangeAddsUnknown;
+        return new(
+            TargetId,
+            isUnknown || IsMinor ? FindingEffect.RiskyChange : FindingEffect.HarmfulChange,
+            FingerprintDiscriminator
+        )
+        {
+            RuleId = RuleId,
+            Rule = new(RuleSubject.Change),
+            Problem = Problem,
+            NodeId = NodeId,
+            NodeName = NodeName,
+            Chain = EvidenceChain,
+            Basis = isUnknown ? PremiseBasis.Unknown : PremiseBasis.Read,
+            Verdict = isUnknown ? OutageCertainty.Possible : OutageCertainty.Certain,
+            Fix = Remedy.FromText(Fix),
+        };
     }
 }

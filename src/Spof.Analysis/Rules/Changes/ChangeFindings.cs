@@ -37,10 +37,12 @@ internal static class ChangeFindings
         }
 
         found.AddRange(new LostProtectionFindings(diff, changes, goneRuleIds).FindAll());
+        var decider = new FindingDecider(system, new([]), others: []);
         return
         [
             .. found
-                .Select(f => CheckedInLocations.Move(f.ToFinding(), system.Downloads))
+                .Select(f => decider.Decide(f.ToViolation().AddTemplateValues().MoveOutOfDownloads(system.Downloads)))
+                .Select(f => FindingDecider.Decide(f, f.Status with { Rank = Ranking.FailureModeRanking.MaxRank }))
                 .DistinctBy(f => f.Fingerprint)
                 .OrderByDescending(f => f.Level),
         ];

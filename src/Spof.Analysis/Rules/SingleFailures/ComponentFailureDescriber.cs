@@ -8,7 +8,7 @@ namespace Spof.Analysis.Findings;
 /// Chooses the message and the fix for the failure of one instance or third party (SPOF7001), or of a primary that needs a manual
 /// failover (SPOF7006).
 /// </summary>
-internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, CriticalStateFinder state)
+internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChainBuilder evidence, ScaleOutObstacles state)
 {
     private readonly RedundancyFixBuilder _redundancyFixes = new(index, state);
     private readonly Lazy<ScheduledJobCalls> _jobCalls = new(() => new ScheduledJobCalls(index.Target));
@@ -29,9 +29,9 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
             NodeId = componentId,
             NodeName = component.Name,
             Impacts = impacts,
-            Fix = cause?.Fix ?? ChooseFix(component, impacts, onlyPrimaryFails),
+            Fix = cause is null ? ChooseFix(component, impacts, onlyPrimaryFails) : CreateSettingFix(cause),
             StartFix = impacts.StartOnlyImpacts.IsEmpty ? null : ChooseStartupFix(component, impacts.StartOnlyImpacts),
-            Message = cause?.Reason ?? Phrases.Capitalize(DescribeProblem(component, impacts, onlyPrimaryFails)),
+            Problem = cause?.Reason ?? Phrases.Capitalize(DescribeProblem(component, impacts, onlyPrimaryFails)),
             GetFailedFunctions = GetFailedFunctions,
             Mitigation = FindMitigation(component, impacts),
             Properties = CreateProperties(component, cause, onlyPrimaryFails),
@@ -55,6 +55,9 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         return causes.FirstOrDefault(cause => cause?.Kind == WeaknessKind.UnhandledException)
             ?? (causes.Contains(null) ? null : causes.FirstOrDefault());
     }
+
+    private Remedy CreateSettingFix(Weakness cause) =>
+        _redundancyFixes.CreateSettingFix(index.Target.Dependencies.First(call => call.Weakness == cause), cause);
 
     private ImmutableSortedDictionary<string, string> CreateProperties(
         Component component,

@@ -8,7 +8,7 @@ namespace Spof.Analysis.Findings;
 /// <summary>
 /// Chooses the message, the fix and the evidence for the failure of a host (SPOF7003), a zone (SPOF7004) or a region (SPOF7005).
 /// </summary>
-internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceChainBuilder evidence)
+internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceChainBuilder evidence, RedundancyFixBuilder fixes)
 {
     private readonly TargetIndex _index = analysis.Index;
 
@@ -39,10 +39,14 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             NodeName = name,
             Impacts = impacts,
             IsForeignRegion = isForeignRegion,
-            Fix = isForeignRegion
-                ? new("Use your own region: take it from the configuration.")
-                : ChooseFix(failureClass, causeIds),
-            Message = $"{subject} {verb} on {FormatFailureClass(failureClass)} '{name}'.",
+            Fix = domain switch
+            {
+                _ when isForeignRegion => new("Use your own region: take it from the configuration."),
+                { Kind: FailureDomainKind.Host or FailureDomainKind.Zone } when impacts.Verdict == OutageCertainty.Certain =>
+                    fixes.CreateSpreadFix(domain),
+                _ => ChooseFix(failureClass, causeIds),
+            },
+            Problem = $"{subject} {verb} on {FormatFailureClass(failureClass)} '{name}'.",
             GetFailedFunctions = FailedNodeSet.FromNodes(_index, [new FailedNode(domainId)]).GetFailedFunctions,
             GetPlacementEvidence = impact => GetPlacementEvidence(impact.Cut.Path.ComponentId, failureClass),
             EvidenceOverride = CollectDomainEvidence(domainId, causeIds, impacts.DownEntryPointIndexes),
@@ -99,7 +103,7 @@ internal sealed class DomainFailureDescriber(TargetAnalysis analysis, EvidenceCh
             NodeName = component.Name,
             Impacts = impacts,
             Fix = isBoundToHost ? Fixes.MoveDataOffVolume : spreadFix,
-            Message = message,
+            Problem = message,
             GetFailedFunctions = GetFailedFunctions,
             GetPlacementEvidence = _ => placement.Evidence,
             Properties = SingleFailureDescription.CreateComponentProperties(component),

@@ -20,7 +20,7 @@ internal sealed record SingleFailureDescription
     public required FailureImpacts Impacts { get; init; }
 
     /// <summary>The description of the problem, without its consequence or fix.</summary>
-    public required string Message { get; init; }
+    public required string Problem { get; init; }
 
     public required Remedy Fix { get; init; }
 

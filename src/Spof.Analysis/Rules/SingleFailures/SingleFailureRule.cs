@@ -25,24 +25,24 @@ internal sealed class SingleFailureRule : ISystemRule
     private readonly OutageFinder _outages;
     private readonly ComponentFailureDescriber _componentDescriber;
     private readonly DomainFailureDescriber _domainDescriber;
-    private List<Finding>? _findings;
+    private List<SystemViolation>? _violations;
 
-    public SingleFailureRule(TargetAnalysis analysis, EvidenceChainBuilder evidence, CriticalStateFinder state)
+    public SingleFailureRule(TargetAnalysis analysis, EvidenceChainBuilder evidence, ScaleOutObstacles state)
     {
         _analysis = analysis;
         _evidence = evidence;
         _outages = new OutageFinder(analysis);
         _componentDescriber = new ComponentFailureDescriber(analysis.Index, evidence, state);
-        _domainDescriber = new DomainFailureDescriber(analysis, evidence);
+        _domainDescriber = new DomainFailureDescriber(analysis, evidence, new(analysis.Index, state));
     }
 
     private ImmutableArray<EntryPoint> EntryPoints => _analysis.Index.Target.EntryPoints;
 
     private FunctionGraph BestCaseReadGraph => _analysis.Solutions[OperationMode.Read].Optimistic.Graph;
 
-    public IEnumerable<Finding> FindAll() => _findings ??= [.. CreateFindings()];
+    public IEnumerable<SystemViolation> FindAll() => _violations ??= [.. CreateViolations()];
 
-    private IEnumerable<Finding> CreateFindings()
+    private IEnumerable<SystemViolation> CreateViolations()
     {
         // An unnamed domain is a host or zone that the manifests do not identify. It has the ID of the component that runs in it.
         var unnamedDomainFailures = new List<ReportableFailure>();
@@ -53,13 +53,13 @@ internal sealed class SingleFailureRule : ISystemRule
         var host = new SingleHostFailure(_analysis, _domainDescriber);
         foreach (var description in componentFailures)
         {
-            var finding = CreateFinding(description);
-            yield return host.TryInclude(finding) ? CreateFinding(SingleHostFailure.ReferToHost(description)) : finding;
+            var violation = CreateViolation(description);
+            yield return host.TryInclude(violation) ? CreateViolation(SingleHostFailure.ReferToHost(description)) : violation;
         }
 
         if (host.Describe() is { } hostFailure)
         {
-            yield return CreateFinding(hostFailure) with
+            yield return CreateViolation(hostFailure) with
             {
                 Nodes = host.IncludedIds,
             };
@@ -70,7 +70,9 @@ internal sealed class SingleFailureRule : ISystemRule
         {
             if (_analysis.Index.Domains.IndexOf(failure.NodeId) >= 0)
             {
-                yield return CreateFinding(_domainDescriber.DescribeNamedDomain(failure.Class, failure.NodeId, failure.Impacts));
+                yield return CreateViolation(
+                    _domainDescriber.DescribeNamedDomain(failure.Class, failure.NodeId, failure.Impacts)
+                );
             }
             else
             {
@@ -82,7 +84,7 @@ internal sealed class SingleFailureRule : ISystemRule
         {
             foreach (var description in DescribeUnnamedDomainFailures(group.Key, [.. group]))
             {
-                yield return CreateFinding(description);
+                yield return CreateViolation(description);
             }
         }
     }
@@ -170,17 +172,17 @@ internal sealed class SingleFailureRule : ISystemRule
     }
 
     /// <summary>Creates a finding whose severity, basis and witness come from the most severe impact.</summary>
-    private Finding CreateFinding(SingleFailureDescription failure)
+    private SystemViolation CreateViolation(SingleFailureDescription failure)
     {
         var impacts = failure.Impacts;
         var (mostSevere, severity) = impacts.FindMostSevere(GetSeverityFacts);
-        var finding = new FindingDraft
+        var violation = new SystemViolation(_analysis)
         {
             RuleId = failure.RuleId,
             Rule = new(RuleSubject.Failure, Cause: failure.RuleId == RuleIds.ManualFailover ? "manual failover" : null),
             EquivalentChecks = GetEquivalentChecks(failure.RuleId),
             Severity = severity with { Mitigation = failure.Mitigation },
-            Message = failure.Message,
+            Problem = failure.Problem,
             NodeId = failure.NodeId,
             NodeName = failure.NodeName,
             Class = failure.Class,
@@ -195,15 +197,15 @@ internal sealed class SingleFailureRule : ISystemRule
             Fix = failure.Fix with { Edit = GetEditKind(failure) },
             Unknowns = [.. impacts.ReportedImpacts.SelectMany(impact => impact.Cut.Unknowns).Distinct()],
             Properties = failure.Properties.SetItem(FindingKeys.Tier, impacts.MostCriticalTier.ToString()),
-        }.ToFinding(_analysis);
-        var calls = finding.Witness is [var failed, var caller, ..]
+        };
+        var calls = violation.Witness is [var failed, var caller, ..]
             ? _evidence.FindStrongestDependency(caller, failed, mostSevere.Mode)?.Evidence ?? []
             : [];
         var keyEvidence =
             failure.Class > FailureClass.ThirdParty
                 ? [.. (failure.EvidenceOverride ?? failure.GetPlacementEvidence(mostSevere)).Take(MaxPlacementLines)]
-                : SelectKeyEvidence(finding, calls);
-        return AddBlockedRestarts(finding with { KeyEvidence = keyEvidence }, failure);
+                : SelectKeyEvidence(violation, calls);
+        return AddBlockedRestarts(violation with { KeyEvidence = keyEvidence }, failure);
 
         PremiseBasis GetBasis(EntryPointImpact impact) =>
             _evidence.GetBasis(
@@ -234,14 +236,14 @@ internal sealed class SingleFailureRule : ISystemRule
     }
 
     /// <summary>Returns the line of the caller, if that is part of the cause, and the declaration of what fails.</summary>
-    private static ImmutableArray<Evidence> SelectKeyEvidence(Finding finding, ImmutableArray<Evidence> calls)
+    private static ImmutableArray<Evidence> SelectKeyEvidence(SystemViolation violation, ImmutableArray<Evidence> calls)
     {
         var call = calls.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1);
         var address = calls.Where(e => e.Layer == EvidenceLayer.Config).TakeLast(1);
-        var declaration = finding.Chain.Where(e => e == finding.PrimaryEvidence);
-        return finding switch
+        var declaration = violation.Chain.Where(e => e == violation.PrimaryEvidence);
+        return violation switch
         {
-            _ when finding.Class == FailureClass.ThirdParty || new NodeId(finding.NodeId).IsHost => [.. call, .. address],
+            _ when violation.Class == FailureClass.ThirdParty || new NodeId(violation.NodeId).IsHost => [.. call, .. address],
             { Modes: [OperationMode.Start] } => [.. call, .. declaration],
             { Properties.ComponentKind: ComponentKind.Cache } => [.. declaration, .. call],
             { Properties: { Cluster: not null } or { Cause: nameof(WeaknessKind.UnusableAlternative) } } =>
@@ -282,33 +284,34 @@ internal sealed class SingleFailureRule : ISystemRule
         };
 
     /// <summary>Adds the services that stay up, at least in part, but cannot restart, and the fix for them.</summary>
-    private Finding AddBlockedRestarts(Finding finding, SingleFailureDescription failure)
+    private SystemViolation AddBlockedRestarts(SystemViolation violation, SingleFailureDescription failure)
     {
         if (failure.StartFix is not { } startFix)
         {
-            return finding;
+            return violation;
         }
 
+        var down = new ViolationExtent(violation).FindServices();
         var blockedIds = failure.Impacts.StartOnlyImpacts.Select(impact => EntryPoints[impact.EntryPoint].ComponentId);
         ImmutableArray<string> names =
         [
             .. _analysis
                 .Index.Services.GetImpact(blockedIds)
                 .Where(service => service.Backends is null)
-                .Where(service => !finding.AffectedServices.ContainsWhole(service.ServiceId))
+                .Where(service => !down.ContainsWhole(service.ServiceId))
                 .Select(service => service.Name),
         ];
         if (names.IsEmpty)
         {
-            return finding;
+            return violation;
         }
 
         var startup = _evidence.FindFirstDependency(failure.Impacts.StartOnlyImpacts[0].Cut.Path, OperationMode.Start);
         var call = startup?.Evidence.Where(e => e.Layer == EvidenceLayer.Code).TakeLast(1) ?? [];
-        var keyEvidence = finding.KeyEvidence.IsEmpty
-            ? finding.Chain.Where(e => e == finding.PrimaryEvidence)
-            : finding.KeyEvidence;
-        return finding with { CannotRestart = new(names, startFix.ToString()), KeyEvidence = [.. keyEvidence.Union(call)] };
+        var keyEvidence = violation.KeyEvidence.IsEmpty
+            ? violation.Chain.Where(e => e == violation.PrimaryEvidence)
+            : violation.KeyEvidence;
+        return violation with { CannotRestart = new(names, startFix.ToString()), KeyEvidence = [.. keyEvidence.Union(call)] };
     }
 
     private sealed record ReportableFailure(FailureClass Class, string NodeId, FailureImpacts Impacts);

@@ -26,20 +26,26 @@ internal sealed class SingleHostFailure(TargetAnalysis analysis, DomainFailureDe
             Fix = Fixes.MoveFromComposeToCluster,
         };
 
-    /// <summary>Includes a finding if it is an error or a warning that a container on the host runs only once.</summary>
-    public bool TryInclude(Finding finding)
+    /// <summary>Includes a violation if it is an error or a warning that a container on the host runs only once.</summary>
+    public bool TryInclude(SystemViolation violation)
     {
         if (
             HostId is null
-            || finding is not { IsCertainSingleFailure: true, RuleId: RuleIds.SinglePointOfFailure }
-            || finding.Properties.ContainsKey(Finding.CauseProperty)
+            || violation
+                is not {
+                    RuleId: RuleIds.SinglePointOfFailure,
+                    Verdict: OutageCertainty.Certain,
+                    Modes: not [OperationMode.Start]
+                }
+            || SeverityPolicy.Rate(violation).Level <= FindingLevel.Note
+            || violation.Properties.ContainsKey(Finding.CauseProperty)
         )
         {
             return false;
         }
 
         // A client that uses one member of a cluster has a fix of its own.
-        var component = analysis.Index.Components[analysis.Index.IndexOf(finding.NodeId)];
+        var component = analysis.Index.Components[analysis.Index.IndexOf(violation.NodeId)];
         var isOnHost = component.Placements.Any(placement =>
             placement.Shares is [{ Instances: 1 } share] && share.DomainId == HostId
         );
@@ -64,7 +70,7 @@ internal sealed class SingleHostFailure(TargetAnalysis analysis, DomainFailureDe
         var names = Phrases.FormatAll([.. GetStoresFirst().Select(component => $"'{component.Name}'")], maxShown: 3);
         return describer.DescribeNamedDomain(FailureClass.Host, HostId!, impacts) with
         {
-            Message = $"One host runs the only instance of {names}.",
+            Problem = $"One host runs the only instance of {names}.",
             EvidenceOverride = [.. GetStoresFirst().SelectMany(component => component.Evidence.Take(1))],
             IncludesInstances = true,
         };

@@ -175,8 +175,11 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
             .Select(type => graph.Dependencies.FindByType(type))
             .OfType<ClientConnection>();
 
-    private string Describe(string member, ISymbol owner) =>
-        $"'{member}' of package '{_packages.Find(owner.ContainingAssembly.Name)!.File.PackageId}'";
+    private CallReason Describe(string member, ISymbol owner)
+    {
+        var package = _packages.Find(owner.ContainingAssembly.Name)!.File.PackageId;
+        return CallReason.OfClient(package, $"'{member}' of package '{package}'");
+    }
 
     /// <summary>Returns the package whose own server a call contacts, or null.</summary>
     private PackageAssembly? FindRemotePackage(EvaluatedCall call, CallClassification classification) =>
@@ -206,7 +209,7 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
     }
 
     private void AddPossibleCalls(
-        string name,
+        CallReason member,
         CallClassification classification,
         bool suggestsServer,
         SyntaxNode location,
@@ -216,13 +219,21 @@ internal sealed class PackageCallIntrinsics(CallGraph graph, PackageCallClassifi
         var stores = FindStores(classification).ToList();
         foreach (var store in stores)
         {
-            scope.WithMaxStrength(CallDependencyStrength.Unknown, $"{name} may call it").AddRemoteCall(new(store, location));
+            scope
+                .WithMaxStrength(CallDependencyStrength.Unknown, $"{member.Text} may call it")
+                .AddRemoteCall(new(store, location));
         }
 
         var reason = classification.RemoteAssembly is null ? classification.UnknownReason : "has code that uses the network";
         if (reason is not null && (stores.Count == 0 || classification.HasOwnConnection))
         {
-            scope.AddPackageCall($"{name} {reason}", suggestsServer ? UnresolvedTarget.Package : UnresolvedTarget.PackageHelper);
+            scope.AddPackageCall(
+                member with
+                {
+                    Text = $"{member.Text} {reason}",
+                },
+                suggestsServer ? UnresolvedTarget.Package : UnresolvedTarget.PackageHelper
+            );
         }
     }
 

@@ -40,17 +40,30 @@ internal sealed class UnmodeledPackageIntrinsics(CallGraph graph) : IIntrinsic
             && _isUnknownByMethod.GetOrAdd(method.OriginalDefinition, _ => IsUnknown(method, type))
         )
         {
-            scope.AddPackageCall($"'{type.Name}.{call.Name}' belongs to a package that uses the network and has no model");
+            scope.AddPackageCall(
+                CallReason.OfClient(
+                    type.Name,
+                    $"'{type.Name}.{call.Name}' belongs to a package that uses the network and has no model"
+                )
+            );
         }
         else if (FindClientBehindAbstraction(call) is { } client)
         {
             scope.AddPackageCall(
-                $"'{client.Name}.{call.Name}' belongs to a package that uses the network, and no model describes it"
+                CallReason.OfClient(
+                    client.Name,
+                    $"'{client.Name}.{call.Name}' belongs to a package that uses the network, and no model describes it"
+                )
             );
         }
         else if (call.Kind == CallKind.Method && LoadsUrl(call))
         {
-            scope.AddPackageCall($"'{call.DeclaringType!.Name}.{call.Name}' receives a URL and has no model");
+            scope.AddPackageCall(
+                CallReason.OfClient(
+                    call.DeclaringType!.Name,
+                    $"'{call.DeclaringType.Name}.{call.Name}' receives a URL and has no model"
+                )
+            );
         }
         else if (call is { Name: "Start", DeclaringType: { IsSystem: true, Name: "Process" } })
         {

@@ -53,7 +53,9 @@ internal static class UnresolvedCalls
             && !MissingImports.Find(scope.Graph.Program.GetModel(registration.SyntaxTree)).All(models.IsLocalPackage)
         )
         {
-            var reason = $"'{type.Name}' belongs to a package that was not found, and may run for each request";
+            var reason = CallReason.InMissingPackage(
+                $"'{type.Name}' belongs to a package that was not found, and may run for each request"
+            );
             (scope with { Location = registration }).AddPackageCall(reason, UnresolvedTarget.PackageSetup);
         }
     }
@@ -113,10 +115,11 @@ internal static class UnresolvedCalls
     private static bool ImportsRemotePackage(EvaluatedCall call, CallScope scope) =>
         FindModel(call, scope) is { } model && MissingImports.Find(model).Count > 0 && MayBelongToRemotePackage(call, scope);
 
-    private static string DescribeMissingMethod(EvaluatedCall call)
+    private static CallReason DescribeMissingMethod(EvaluatedCall call)
     {
-        var name = FindMissingType(call.ReceiverType) is { } owner ? $"{owner.Name}.{call.Name}" : call.Name;
-        return $"'{name}' belongs to a package that was not found and has no model";
+        var owner = FindMissingType(call.ReceiverType)?.Name;
+        var name = owner is null ? call.Name : $"{owner}.{call.Name}";
+        return CallReason.InMissingPackage($"'{name}' belongs to a package that was not found and has no model", owner);
     }
 
     private static void AddCallOfMissingPackage(EvaluatedCall call, CallScope scope)

@@ -18,7 +18,7 @@ internal sealed class DevelopmentOnlyHealthEndpointRule() : OperationRule(Rule)
         RuleIds.DevelopmentOnlyHealthEndpoint,
         DiagnosticSeverity.Warning,
         "Health check endpoints are mapped only in Development",
-        "{0} only in Development. In production, probes cannot detect an instance that hangs. Map health checks in every environment.",
+        "{0} only in Development.\nIn production, probes cannot detect an instance that hangs.\nMap health checks in every environment.",
         "All health check endpoints are mapped only in the Development environment, so production has none."
     );
 

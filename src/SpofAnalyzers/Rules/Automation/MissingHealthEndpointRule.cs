@@ -41,7 +41,7 @@ internal sealed class MissingHealthEndpointRule() : OperationRule(Rule)
         RuleIds.MissingHealthEndpoint,
         DiagnosticSeverity.Info,
         "Web service has no health check endpoint",
-        "The service has no health check endpoint. A broken instance keeps receiving traffic. Add AddHealthChecks and MapHealthChecks.",
+        "The service has no health check endpoint.\nA broken instance keeps receiving traffic.\nAdd AddHealthChecks and MapHealthChecks.",
         "Without a health check endpoint, an orchestrator or load balancer cannot restart a broken instance or take it out of rotation."
     );
 

@@ -15,7 +15,7 @@ internal sealed class RemoteLivenessCheckRule() : OperationRule(Rule)
         RuleIds.RemoteLivenessCheck,
         DiagnosticSeverity.Info,
         "Liveness check depends on a remote dependency",
-        "Liveness endpoint '{0}' runs all checks, including '{1}'. If that dependency is down, every instance is restarted. Exclude dependency checks with a Predicate.",
+        "Liveness endpoint '{0}' runs all checks, including '{1}'.\nIf that dependency is down, every instance is restarted.\nExclude dependency checks with a Predicate.",
         "A liveness endpoint that checks remote dependencies causes every instance to restart when one of them is down."
     );
 

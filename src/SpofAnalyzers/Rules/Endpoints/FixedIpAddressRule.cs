@@ -12,7 +12,7 @@ internal sealed class FixedIpAddressRule() : OperationRule(Rule)
         RuleIds.FixedIpAddress,
         DiagnosticSeverity.Warning,
         "Remote endpoint is a fixed IP address",
-        "{0} uses the fixed IP address '{1}'. If that machine fails or moves, DNS cannot redirect the traffic. Use a DNS name{2}.",
+        "{0} uses the fixed IP address '{1}'.\nIf that machine fails or moves, DNS cannot redirect the traffic.\nUse a DNS name{2}.",
         "An IP address identifies one machine. A DNS name can be moved to a standby or a load balancer."
     );
 

@@ -28,7 +28,7 @@ internal sealed class GrpcWithoutFailoverRule() : OperationRule(Rule)
         RuleIds.GrpcWithoutFailover,
         DiagnosticSeverity.Info,
         "gRPC channel has no load balancing or failover",
-        "The gRPC channel to '{0}' sends all calls to one instance. It cannot balance load or fail over. Use a 'dns:///' address with a ServiceConfig, or service discovery.",
+        "The gRPC channel to '{0}' sends all calls to one instance.\nIt cannot balance load or fail over.\nUse a 'dns:///' address with a ServiceConfig, or service discovery.",
         "An http or https address bypasses the gRPC client's resolvers and load balancers, so one HTTP/2 connection carries every call."
     );
 

@@ -16,7 +16,7 @@ internal sealed class HardCodedEndpointRule() : FactRule(Rule)
         RuleIds.HardCodedEndpoint,
         DiagnosticSeverity.Warning,
         "Remote endpoint is hard-coded",
-        "{0} uses the hard-coded host '{1}'. If it fails or moves, switching hosts requires a new build. Read the address from configuration.",
+        "{0} uses the hard-coded host '{1}'.\nIf it fails or moves, switching hosts requires a new build.\nRead the address from configuration.",
         "A hard-coded address cannot be switched to another instance, region or provider during an outage."
     );
 

@@ -9,7 +9,7 @@ internal sealed class BackgroundWorkEndsRule() : FailureRule(Rule, LastingOutcom
         RuleIds.BackgroundWorkEnds,
         DiagnosticSeverity.Warning,
         "Failed remote call ends background work",
-        "The loop in '{0}' ends at the first {1} of '{2}'. The process looks healthy, but the work stops until a restart. Catch the exception inside the loop.",
+        "The loop in '{0}' ends at the first {1} of '{2}'.\nThe process looks healthy, but the work stops until a restart.\nCatch the exception inside the loop.",
         "A loop that an exception has left does not run again, and no probe notices it."
     );
 

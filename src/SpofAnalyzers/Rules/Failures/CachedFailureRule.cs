@@ -18,7 +18,7 @@ internal sealed class CachedFailureRule() : FailureRule(Rule, LastingOutcome.Fai
         RuleIds.CachedFailure,
         DiagnosticSeverity.Warning,
         "Failed remote call is cached until a restart",
-        "{0} caches a {1} of its first '{2}'. It is never tried again, so every use fails until a restart. Cache only a successful result.",
+        "{0} caches a {1} of its first '{2}'.\nIt is never tried again, so every use fails until a restart.\nCache only a successful result.",
         "Lazy<T> and IOptionsMonitor<T> rethrow the same exception on every use, and a faulted task stays faulted."
     );
 

@@ -9,7 +9,7 @@ internal sealed class LostWorkRule() : FailureRule(Rule, LastingOutcome.WorkIsLo
         RuleIds.LostWork,
         DiagnosticSeverity.Warning,
         "Work is acknowledged and lost",
-        "'{0}' {1}. While that server is down, {2} are lost. {3}.",
+        "'{0}' {1}.\nWhile that server is down, {2} are lost.\n{3}.",
         "A sender does not repeat a message or request that has been acknowledged."
     );
 

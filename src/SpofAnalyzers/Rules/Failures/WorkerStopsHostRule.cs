@@ -14,7 +14,7 @@ internal sealed class WorkerStopsHostRule() : FailureRule(Rule, LastingOutcome.P
         RuleIds.WorkerStopsHost,
         DiagnosticSeverity.Warning,
         "Failed remote call in background work ends the process",
-        "One {0} of '{1}' in '{2}' {3}. {5} with it. Catch the exception {4}.",
+        "One {0} of '{1}' in '{2}' {3}.\n{5} with it.\nCatch the exception {4}.",
         "An exception that leaves a background service, an async void method, a thread or a timer callback ends the process."
     );
 

@@ -29,6 +29,9 @@ internal sealed class AnalyzerSettings
     /// <summary>The IDs that compiler switches or a rule set name. As in the compiler, the severity of a category does not apply to them.</summary>
     public IEnumerable<string> IdsWithOwnOption { get; init; } = [];
 
+    /// <summary>True if a severity for all analyzers, or for a category, can only lower findings, as in a scan.</summary>
+    public bool IgnoresBulkWarnings { get; init; }
+
     private AnalyzerConfigOptionsResult GetOptionsForPath(string path) =>
         _optionsByPath.GetOrAdd(path, p => _configSet.GetOptionsForSourcePath(_getFullPath(p)));
 
@@ -104,10 +107,10 @@ internal sealed class AnalyzerSettings
                     : null;
             switch (text)
             {
-                case "ERROR":
+                case "ERROR" when !config.IgnoresBulkWarnings:
                     severity = ReportDiagnostic.Error;
                     return true;
-                case "WARNING":
+                case "WARNING" when !config.IgnoresBulkWarnings:
                     severity = ReportDiagnostic.Warn;
                     return true;
                 case "SUGGESTION":

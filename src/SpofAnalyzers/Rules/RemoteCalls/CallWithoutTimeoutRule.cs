@@ -17,7 +17,7 @@ internal sealed class CallWithoutTimeoutRule() : OperationRule(Rule)
         RuleIds.CallWithoutTimeout,
         DiagnosticSeverity.Warning,
         "Remote call has no timeout",
-        "{0} has no timeout{1}. If the server hangs, the call and all of its callers hang too. Set a timeout.",
+        "{0} has no timeout{1}.\nIf the server hangs, the call and all of its callers hang too.\nSet a timeout.",
         "Without a timeout, a dependency that hangs also blocks its callers."
     );
 

@@ -13,7 +13,7 @@ internal sealed class ConsumerConnectsOnceRule() : TypeRule(Rule)
         RuleIds.ConsumerConnectsOnce,
         DiagnosticSeverity.Info,
         "Consumer connects only once",
-        "'{0}' connects to {1} once and never tries again. An instance that starts during an outage consumes nothing until a restart. Retry in a loop.",
+        "'{0}' connects to {1} once and never tries again.\nAn instance that starts during an outage consumes nothing until a restart.\nRetry in a loop.",
         "Automatic connection recovery begins only after the first successful connection."
     );
 

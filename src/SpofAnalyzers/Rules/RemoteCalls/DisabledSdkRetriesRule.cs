@@ -12,7 +12,7 @@ internal sealed class DisabledSdkRetriesRule() : OperationRule(Rule)
         RuleIds.DisabledSdkRetries,
         DiagnosticSeverity.Info,
         "SDK retries are disabled",
-        "{0} leaves {1} without retries. Any transient fault fails the call. Enable the SDK's retries or add a resilience pipeline.",
+        "{0} leaves {1} without retries.\nAny transient fault fails the call.\nEnable the SDK's retries or add a resilience pipeline.",
         "Vendor SDKs include retries that suit their service. Without them or a resilience pipeline, every transient fault reaches the caller."
     );
 

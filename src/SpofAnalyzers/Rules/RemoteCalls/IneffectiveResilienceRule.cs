@@ -16,7 +16,7 @@ internal sealed class IneffectiveResilienceRule() : OperationRule(Rule)
         RuleIds.IneffectiveResilience,
         DiagnosticSeverity.Warning,
         "Resilience configuration has no effect",
-        "{0} has no effect: {1}. Failures reach the caller. {2}.",
+        "{0} has no effect: {1}.\nFailures reach the caller.\n{2}.",
         "An empty pipeline, a NoOp policy, a policy that is never executed and a policy that does not await its task all pass the first failure to the caller."
     );
 

@@ -12,13 +12,15 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
     private const string CatchPollyExceptionsFixText =
         "Also catch Polly's 'ExecutionRejectedException'. It is the base class of the timeout and circuit breaker exceptions.";
     private const string AddFallbackFixText =
-        "Add a fallback (a second provider behind the same interface, a queue, a cached response or a degraded response).";
+        "Add a fallback (a second provider behind the same interface, a queue or a degraded response).";
+    private const string AddReadFallbackFixText =
+        "Add a fallback (a second provider behind the same interface, a cached response or a degraded response).";
 
     private static readonly DiagnosticDescriptor Rule = CreateDescriptor(
         RuleIds.MissingFallback,
         DiagnosticSeverity.Info,
         "Critical third-party call has no fallback",
-        "'{0}' calls {1} but has no fallback{3}. {2} fails during a longer outage. {4}.",
+        "'{0}' calls {1} but has no fallback{3}.\n{2} fails during a longer outage.\n{4}.",
         "Retries cover only short failures. A longer outage of a payment or identity provider requires a fallback."
     );
 
@@ -57,7 +59,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                         call,
                         destination,
                         client.Location,
-                        AddFallbackFixText,
+                        call.IsUnsafeHttpMethod ? AddFallbackFixText : AddReadFallbackFixText,
                         uncaughtExceptionsText: ""
                     );
                 }
@@ -132,9 +134,12 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
                 destination.Description,
                 call.Method,
                 uncaughtExceptionsText,
-                fix == CatchPollyExceptionsFixText
-                    ? "Also catch ExecutionRejectedException"
-                    : "Add a fallback (second provider, queue or cached response)"
+                fix switch
+                {
+                    CatchPollyExceptionsFixText => "Also catch ExecutionRejectedException",
+                    AddReadFallbackFixText => "Add a fallback (second provider or cached response)",
+                    _ => "Add a fallback (second provider or queue)",
+                }
             )
             .WithAdditionalLocations(call.Location)
             .WithProperty(FindingKeys.DependencyKind, "http")

@@ -16,7 +16,7 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
         RuleIds.RetryToFailedInstance,
         DiagnosticSeverity.Warning,
         "Retries always go to the failed instance",
-        "'{0}' is added after 'AddServiceDiscovery'{1}. Every retry goes to the same instance, even if it has failed. Add the resilience handler first.",
+        "'{0}' is added after 'AddServiceDiscovery'{1}.\nEvery retry goes to the same instance, even if it has failed.\nAdd the resilience handler first.",
         "Only handlers inside the resilience handler run again for each attempt. Add service discovery after it, so that a retry can pick another instance. All instances share one circuit breaker, so under load use one address that skips failed instances."
     );
 

@@ -16,7 +16,7 @@ internal sealed class SharedCircuitBreakerRule() : OperationRule(Rule)
         RuleIds.SharedCircuitBreaker,
         DiagnosticSeverity.Info,
         "Several hosts share one circuit breaker",
-        "Calls to '{0}' and '{1}' share one circuit breaker. If one host fails, calls to the other are rejected too. Use one breaker for each host.",
+        "Calls to '{0}' and '{1}' share one circuit breaker.\nIf one host fails, calls to the other are rejected too.\nUse one breaker for each host.",
         "An open circuit breaker rejects all requests that pass through it, including those to healthy hosts."
     );
 

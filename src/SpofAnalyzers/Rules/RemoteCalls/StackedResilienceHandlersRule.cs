@@ -16,7 +16,7 @@ internal sealed class StackedResilienceHandlersRule() : OperationRule(Rule)
         RuleIds.StackedResilienceHandlers,
         DiagnosticSeverity.Warning,
         "Resilience handlers are stacked",
-        "Client '{1}' nests '{0}' in {3}'{2}'. An outage multiplies load and delay{4}. Keep only one handler.",
+        "Client '{1}' nests '{0}' in {3}'{2}'.\nAn outage multiplies load and delay{4}.\nKeep only one handler.",
         "Resilience handlers from one chain, from separate registrations and from the client defaults are all applied. Their retries multiply the load during an outage."
     );
 

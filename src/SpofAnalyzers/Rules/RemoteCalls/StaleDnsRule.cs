@@ -16,7 +16,7 @@ internal sealed class StaleDnsRule() : OperationRule(Rule)
         RuleIds.StaleDns,
         DiagnosticSeverity.Info,
         "Long-lived HttpClient never re-resolves DNS",
-        "'{0}' keeps its connections open indefinitely. It does not follow a DNS failover. Set PooledConnectionLifetime on its handler, or use IHttpClientFactory.",
+        "'{0}' keeps its connections open indefinitely.\nIt does not follow a DNS failover.\nSet PooledConnectionLifetime on its handler, or use IHttpClientFactory.",
         "A static or singleton HttpClient without a connection lifetime keeps using the address that it resolved first, which defeats DNS failover."
     );
 

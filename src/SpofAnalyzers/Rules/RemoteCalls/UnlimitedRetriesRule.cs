@@ -24,7 +24,7 @@ internal sealed class UnlimitedRetriesRule() : OperationRule(Rule)
         RuleIds.UnlimitedRetries,
         DiagnosticSeverity.Warning,
         "Retries are unlimited",
-        "{0} retries without a limit. During an outage, requests pile up and add load. Limit the retries or add a circuit breaker.",
+        "{0} retries without a limit.\nDuring an outage, requests pile up and add load.\nLimit the retries or add a circuit breaker.",
         "With unlimited retries, requests pile up while a dependency is unavailable, until the service itself is down."
     );
 

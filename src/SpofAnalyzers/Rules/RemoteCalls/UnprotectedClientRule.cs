@@ -16,7 +16,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
     private const string UnknownService = "a remote service";
 
     private const string ThirdPartyFixText =
-        "Add a retry handler and a fallback. Retry a POST only if it was not sent. The fallback can be a second provider, a queue or a degraded response.";
+        "Add a retry handler and a fallback. Retry a POST only if it was not sent. The fallback can be a second provider, a degraded response or, for a write, a queue.";
 
     private const string HttpFixText =
         "Add a retry handler that repeats a POST only if it was not sent. Keep the timeout of the client.";
@@ -31,7 +31,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         RuleIds.UnprotectedClient,
         DiagnosticSeverity.Warning,
         "HTTP client has no retries or fallback",
-        "'{0}' calls {1} without retries or a fallback{2}. An outage fails the call. {3}.",
+        "'{0}' calls {1} without retries or a fallback{2}.\nAn outage fails the call.\n{3}.",
         "Services restart and third parties have outages. Without retries or a fallback, each one fails the calls of your service."
     );
 
@@ -39,7 +39,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         RuleIds.UnprotectedClient,
         DiagnosticSeverity.Warning,
         Rule.Title.ToString(CultureInfo.InvariantCulture),
-        "The catch around '{0}' misses {1}. Its fallback never runs, so an outage of {2} fails the call. Catch that exception too.",
+        "The catch around '{0}' misses {1}.\nIts fallback never runs, so an outage of {2} fails the call.\nCatch that exception too.",
         Rule.Description.ToString(CultureInfo.InvariantCulture)
     );
 

@@ -19,7 +19,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         RuleIds.CriticalState,
         DiagnosticSeverity.Warning,
         "Singleton or static member holds critical state",
-        "'{0}' is kept in memory, so {1}. {2}.",
+        "'{0}' is kept in memory, so {1}.\n{2}.",
         "State in process memory is lost on restart and is not shared with other replicas. Store it in a database, a distributed cache or a broker."
     );
 
@@ -143,7 +143,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
         }
 
         var finding = DescribeState(fact, context, cancellationToken);
-        return finding.FormatMessage().EndsWith(finding.Arguments.Last() + ".", StringComparison.Ordinal)
+        return finding.CreateMessage().HasRoomForAction
             ? finding
             : DescribeState(
                 fact with

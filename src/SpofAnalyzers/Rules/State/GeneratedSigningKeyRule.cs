@@ -8,7 +8,7 @@ internal sealed class GeneratedSigningKeyRule() : OperationRule(LocalDataProtect
     private const string CryptographyNamespace = "System.Security.Cryptography";
     private const string FixText = "Read the signing key from a secret that all replicas share.";
     private const string Message =
-        "gets a random signing key in each process. Restarts and other replicas reject its tokens. Read the key from a shared secret";
+        "gets a random signing key in each process.\nRestarts and other replicas reject its tokens.\nRead the key from a shared secret";
 
     /// <summary>The members with which a program validates its own tokens, or publishes their keys.</summary>
     private static readonly string[] ValidationMembers =

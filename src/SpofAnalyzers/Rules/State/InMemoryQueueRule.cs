@@ -12,7 +12,7 @@ internal sealed class InMemoryQueueRule() : InProcessStateRule(Rule)
         RuleIds.InMemoryQueue,
         DiagnosticSeverity.Info,
         "Accepted work is queued only in memory",
-        "'{0}' {1}. Accepted work is lost when the process stops. Write it to an outbox table or a broker first.",
+        "'{0}' {1}.\nAccepted work is lost when the process stops.\nWrite it to an outbox table or a broker first.",
         "Accepted work that waits in an in-process channel, queue or task is lost when the process stops. Write it to an outbox table or a broker first."
     );
 

@@ -16,7 +16,7 @@ internal sealed class InMemorySessionRule() : OperationRule(Rule)
         RuleIds.InMemorySession,
         DiagnosticSeverity.Warning,
         "Session state is stored in process memory",
-        "'{0}' keeps {1} in memory{2}. Restarts lose them. Use AddStackExchangeRedisCache (package Microsoft.Extensions.Caching.StackExchangeRedis).",
+        "'{0}' keeps {1} in memory{2}.\nRestarts lose them.\nUse AddStackExchangeRedisCache (package Microsoft.Extensions.Caching.StackExchangeRedis).",
         "Sessions are stored in the registered IDistributedCache. MVC and Razor Pages register an in-memory implementation by default, which replicas do not share."
     );
 

@@ -15,7 +15,7 @@ internal sealed class JobWithoutLeaderRule() : TypeRule(Rule)
         RuleIds.JobWithoutLeader,
         DiagnosticSeverity.Info,
         "Periodic job has no leader election",
-        "'{0}' {2} ('{1}') periodically on every instance. Every replica repeats the work. Claim each period in a shared store.",
+        "'{0}' {2} ('{1}') periodically on every instance.\nEvery replica repeats the work.\nClaim each period in a shared store.",
         "Every replica runs every hosted service. Without leader election, a periodic job runs once per replica, or the service is limited to one replica.",
         isEnabledByDefault: false
     );

@@ -173,7 +173,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
     }
 
     private RuleFinding CreateDefaultKeysFinding(IInvocationOperation call, string? caveat) =>
-        CreateKeyStorageFinding(call, "uses machine-local keys. Other replicas reject its cookies. " + ShareKeysAdvice, caveat)
+        CreateKeyStorageFinding(call, "uses machine-local keys.\nOther replicas reject its cookies.\n" + ShareKeysAdvice, caveat)
             .WithProperty(FindingKeys.UsesDefaultKeys, "true");
 
     /// <summary>Returns true for <c>AddDataProtection</c> in a branch that excludes all calls that store the keys.</summary>
@@ -199,7 +199,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         {
             return CreateKeyStorageFinding(
                 call,
-                "loses its keys on restart. Users are signed out. " + ShareKeysAdvice,
+                "loses its keys on restart.\nUsers are signed out.\n" + ShareKeysAdvice,
                 caveat: null
             );
         }
@@ -227,7 +227,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
             : CreateKeyStorageFinding(call, FormatMessage("'" + folder + "'"), SharedVolumeCaveat, folder);
 
         static string FormatMessage(string folderDescription) =>
-            $"stores the keys in {folderDescription}. Replicas that do not share it reject each other's cookies. Mount it from a shared volume, or use a shared key store";
+            $"stores the keys in {folderDescription}.\nReplicas that do not share it reject each other's cookies.\nMount it from a shared volume, or use a shared key store";
     }
 
     private RuleFinding CreateKeyStorageFinding(
@@ -410,7 +410,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
         {
             return CreateTokenKeyFinding(
                 call,
-                "creates a token key per instance. Other replicas reject its tokens, and replacing it signs users out. Give all replicas the same certificate",
+                "creates a token key per instance.\nOther replicas reject its tokens, and replacing it signs users out.\nGive all replicas the same certificate",
                 RegistrationConditions.IsConditional(call.Syntax) ? OtherBranchCaveat : null
             );
         }
@@ -423,7 +423,7 @@ internal sealed class LocalDataProtectionKeysRule() : OperationRule(Rule)
 
         return CreateTokenKeyFinding(
             call,
-            "reads its token key from a file. Replicas that do not share the file reject each other's tokens. Put it on a shared volume, or use one certificate",
+            "reads its token key from a file.\nReplicas that do not share the file reject each other's tokens.\nPut it on a shared volume, or use one certificate",
             SharedVolumeCaveat
         );
     }

@@ -13,7 +13,7 @@ internal sealed class LocalFileStorageRule() : OperationRule(Rule)
         RuleIds.LocalFileStorage,
         DiagnosticSeverity.Warning,
         "Server writes durable data to its local disk",
-        "'{0}' writes to the local disk under '{1}'. The files are lost with the machine, and other replicas do not see them. Use blob storage or a shared volume.",
+        "'{0}' writes to the local disk under '{1}'.\nThe files are lost with the machine, and other replicas do not see them.\nUse blob storage or a shared volume.",
         "Files in the application's folder are stored on the disk of one machine or container. Store them in blob storage, in a database or on a shared volume."
     );
 

@@ -62,8 +62,8 @@ internal sealed class MissingBackplaneRule() : OperationRule(Rule)
 
         var fix = isHub ? HubFixText : BlazorCircuitFixText;
         var problem = isHub
-            ? "has no backplane. Clients on other replicas miss messages. Add AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
-            : "keeps each user's circuit in one replica's memory. The circuit is lost with that replica. Use sticky sessions and store important state elsewhere";
+            ? "has no backplane.\nClients on other replicas miss messages.\nAdd AddStackExchangeRedis (package Microsoft.AspNetCore.SignalR.StackExchangeRedis)"
+            : "keeps each user's circuit in one replica's memory.\nThe circuit is lost with that replica.\nUse sticky sessions and store important state elsewhere";
         var finding = CreateFinding(call.GetNameLocation(), fix, method.Name, problem)
             .WithProperty(FindingKeys.DependencyKind, "inProcessState");
         return isHub

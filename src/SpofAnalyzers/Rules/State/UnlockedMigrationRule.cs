@@ -9,7 +9,7 @@ internal sealed class UnlockedMigrationRule() : OperationRule(Rule)
         RuleIds.UnlockedMigration,
         DiagnosticSeverity.Info,
         "Migration at startup takes no lock",
-        "'{0}' {1} the database at startup without a lock. Instances that start together repeat the work or fail. Hold a database lock.",
+        "'{0}' {1} the database at startup without a lock.\nInstances that start together repeat the work or fail.\nHold a database lock.",
         "Instances that start together each find the same pending migration or missing row. They apply it twice, or one of them fails.",
         isEnabledByDefault: false
     );

@@ -115,12 +115,12 @@ internal sealed class VolatileStoreRule(VolatileStoreKind kind, string? dependen
         {
             // A store that is both uncertain and of limited harm is not worth a note.
             return caveat is null
-                ? Create($"'{member}' may keep {store.Content} in process memory. {store.Fix}").WithHostCaveat(uncertainty)
+                ? Create($"'{member}' may keep {store.Content} in process memory.\n{store.Fix}").WithHostCaveat(uncertainty)
                 : null;
         }
 
         var message = store.Message?.Replace("{member}", member)
-            ?? $"'{member}' keeps {store.Content} in process memory. This state is not shared, and restarts lose it. {store.Fix}";
+            ?? $"'{member}' keeps {store.Content} in process memory.\nThis state is not shared, and restarts lose it.\n{store.Fix}";
         var finding = Create(message) with { Caveat = caveat };
         if (store.IsInstanceId)
         {

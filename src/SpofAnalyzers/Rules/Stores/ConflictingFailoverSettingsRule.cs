@@ -222,7 +222,7 @@ internal sealed class ConflictingFailoverSettingsRule() : OperationRule(Rule)
                     + settingToRemove
                     + "' conflicts with '"
                     + conflictingSetting
-                    + "'. Creating the client throws. Remove '"
+                    + "'.\nCreating the client throws.\nRemove '"
                     + settingToRemove
                     + "'"
             )

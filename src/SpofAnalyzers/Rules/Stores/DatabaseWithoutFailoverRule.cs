@@ -14,7 +14,7 @@ internal sealed class DatabaseWithoutFailoverRule() : FactRule(Rule)
         RuleIds.DatabaseWithoutFailover,
         DiagnosticSeverity.Warning,
         "Database connection has no failover",
-        "{0} uses the single database host '{1}'{2}. If it fails, there is no failover. {3}.",
+        "{0} uses the single database host '{1}'{2}.\nIf it fails, there is no failover.\n{3}.",
         "With one host and no failover setting in the connection string, every request that needs the database fails while that host is unavailable."
     );
 

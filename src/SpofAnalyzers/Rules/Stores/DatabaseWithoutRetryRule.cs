@@ -26,7 +26,7 @@ internal sealed class DatabaseWithoutRetryRule() : OperationRule(Rule)
         RuleIds.DatabaseWithoutRetry,
         DiagnosticSeverity.Warning,
         "Database client does not retry transient faults",
-        "{0} {1}. Queries fail during a {2} failover. {3}.",
+        "{0} {1}.\nQueries fail during a {2} failover.\n{3}.",
         "ADO.NET drivers and EF Core's relational providers do not retry by default, except for the Azure SQL provider."
     );
 

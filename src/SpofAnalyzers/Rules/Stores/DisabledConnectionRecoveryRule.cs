@@ -30,7 +30,7 @@ internal sealed class DisabledConnectionRecoveryRule() : OperationRule(Rule)
         RuleIds.DisabledConnectionRecovery,
         DiagnosticSeverity.Warning,
         "Broker connection recovery is disabled",
-        "Connection recovery is disabled through '{0}'. After a broker restart or failover, the client {1}. Remove the setting.",
+        "Connection recovery is disabled through '{0}'.\nAfter a broker restart or failover, the client {1}.\nRemove the setting.",
         "Without connection recovery, a short broker outage lasts until the client's process restarts."
     );
 

@@ -14,7 +14,7 @@ internal sealed class InMemoryDatabaseRule() : OperationRule(Rule)
         RuleIds.InMemoryDatabase,
         DiagnosticSeverity.Warning,
         "In-memory database provider in production code",
-        "{0} uses an in-memory database. The data is lost on restart, and other replicas do not see it. Use a database server in production.",
+        "{0} uses an in-memory database.\nThe data is lost on restart, and other replicas do not see it.\nUse a database server in production.",
         "An in-memory database exists only as long as its process."
     );
 

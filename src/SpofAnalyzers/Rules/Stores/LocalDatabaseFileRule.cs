@@ -12,7 +12,7 @@ internal sealed class LocalDatabaseFileRule() : OperationRule(Rule)
         RuleIds.LocalDatabaseFile,
         DiagnosticSeverity.Warning,
         "Server stores data in an embedded or attached database file",
-        "{0} stores its data in {1}. The data is lost with that machine, and other replicas do not see it. Use a database server.",
+        "{0} stores its data in {1}.\nThe data is lost with that machine, and other replicas do not see it.\nUse a database server.",
         "An embedded database is a file on one machine, so it cannot fail over or be shared by replicas on other machines."
     );
 

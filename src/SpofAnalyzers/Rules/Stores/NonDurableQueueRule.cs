@@ -14,7 +14,7 @@ internal sealed class NonDurableQueueRule() : OperationRule(Rule)
         RuleIds.NonDurableQueue,
         DiagnosticSeverity.Warning,
         "Work queue is not durable or not replicated",
-        "Queue '{0}' is {1}. Its messages are {2}. Declare a durable quorum queue.",
+        "Queue '{0}' is {1}.\nIts messages are {2}.\nDeclare a durable quorum queue.",
         "A work queue that is stored on one broker node becomes unavailable or loses its messages when that node fails."
     );
 

@@ -12,7 +12,7 @@ internal sealed class PinnedCosmosRegionRule() : OperationRule(Rule)
         RuleIds.PinnedCosmosRegion,
         DiagnosticSeverity.Warning,
         "Cosmos DB client is pinned to one region or endpoint",
-        "'{0}' pins the Cosmos DB client to one endpoint. The client does not follow a regional failover of the account. Remove the setting.",
+        "'{0}' pins the Cosmos DB client to one endpoint.\nThe client does not follow a regional failover of the account.\nRemove the setting.",
         "A Cosmos DB client that is limited to its endpoint does not discover the account's other regions, so it cannot fail over."
     );
 

@@ -13,7 +13,7 @@ internal sealed class RedisBlocksStartupRule() : OperationRule(Rule)
         RuleIds.RedisBlocksStartup,
         DiagnosticSeverity.Warning,
         "Redis outage prevents startup",
-        "Connecting throws if Redis at '{0}' is unavailable. As a result, {1}. Set 'abortConnect=false'.",
+        "Connecting throws if Redis at '{0}' is unavailable.\nAs a result, {1}.\nSet 'abortConnect=false'.",
         "By default, connecting throws if Redis is unavailable, which makes Redis a startup dependency of the service."
     );
 

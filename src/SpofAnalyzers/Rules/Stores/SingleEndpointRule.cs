@@ -11,7 +11,7 @@ internal abstract class SingleEndpointRule() : OperationRule(Rule)
         RuleIds.SingleEndpoint,
         DiagnosticSeverity.Warning,
         "Cluster client has a single endpoint",
-        "{0} lists only '{1}'. While it is down, the client cannot connect. {2}.",
+        "{0} lists only '{1}'.\nWhile it is down, the client cannot connect.\n{2}.",
         "A client that is configured with one server depends on it to connect, even if the cluster has other servers."
     );
 

@@ -101,7 +101,7 @@ internal sealed class SingleMongoServerRule() : OperationRule(Rule)
         return CreateFinding(
                 assignment.Syntax.GetLocation(),
                 SingleHostChecks.MongoFailoverAdvice,
-                "is bound to one server by 'DirectConnection = true'. It does not fail over if that server fails or steps down. Remove the setting and list the replica set members"
+                "is bound to one server by 'DirectConnection = true'.\nIt does not fail over if that server fails or steps down.\nRemove the setting and list the replica set members"
             )
             .WithProperty(FindingKeys.DependencyKind, "database");
     }

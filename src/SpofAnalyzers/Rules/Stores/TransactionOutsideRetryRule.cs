@@ -18,7 +18,7 @@ internal sealed class TransactionOutsideRetryRule() : OperationRule(Rule)
         RuleIds.TransactionOutsideRetry,
         DiagnosticSeverity.Warning,
         "Retries break a transaction",
-        "{0} uses retries, but {1}. {2}. {3}.",
+        "{0} uses retries, but {1}.\n{2}.\n{3}.",
         "A retrying execution strategy rejects a transaction outside it, and does not reset the change tracker for one inside it."
     );
 

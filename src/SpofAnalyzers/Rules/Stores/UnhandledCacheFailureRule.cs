@@ -16,7 +16,7 @@ internal sealed class UnhandledCacheFailureRule() : OperationRule(Rule)
         RuleIds.UnhandledCacheFailure,
         DiagnosticSeverity.Warning,
         "Cache failure is not treated as a cache miss",
-        "A failure of '{0}' is not handled. A cache outage fails the request, although '{1}' has the data. Catch the exception and treat it as a cache miss.",
+        "A failure of '{0}' is not handled.\nA cache outage fails the request, although '{1}' has the data.\nCatch the exception and treat it as a cache miss.",
         "A cache in front of a data store is an additional single point of failure unless its failures are treated as cache misses."
     );
 

@@ -10,7 +10,7 @@ internal sealed class UnreplicatedTopicRule() : OperationRule(Rule)
         RuleIds.UnreplicatedTopic,
         DiagnosticSeverity.Warning,
         "Topic, stream or keyspace has a single replica",
-        "'{0}' gives the {1} a single replica. If its node is lost, the data is lost. Use three replicas.",
+        "'{0}' gives the {1} a single replica.\nIf its node is lost, the data is lost.\nUse three replicas.",
         "A topic, stream or keyspace with one replica depends on a single node, regardless of the size of the cluster."
     );
 

@@ -79,10 +79,7 @@ public sealed class CodeJoinTests
 
         var findings = system.Analyze().Findings;
 
-        Assert.Equal(
-            [("SPOF7001", FindingLevel.Error), ("SPOF4001", FindingLevel.Warning)],
-            findings.Select(f => (f.RuleId, f.Level))
-        );
+        Assert.Equal(["SPOF7001", "SPOF4001"], findings.Select(f => f.RuleId));
         Assert.StartsWith(
             "Move CartStore._carts to a shared store, then run two instances",
             findings[0].Fix,

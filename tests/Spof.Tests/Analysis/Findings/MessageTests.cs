@@ -1,3 +1,4 @@
+using Spof.Analysis.CutSets;
 using Spof.Analysis.Findings;
 using Spof.Model;
 
@@ -28,40 +29,50 @@ public sealed class MessageTests
     public void The_details_of_the_action_are_omitted_before_the_action()
     {
         var details = new string('x', 150);
-        var finding = Analyze("db", "web") with
-        {
-            Message = "'db' runs 1 instance.",
-            Fix = $"Add a standby: {details}. Test it.",
-        };
 
-        Assert.Equal("'db' runs 1 instance. If it fails, web is down. Add a standby.", Messages.Complete(finding).Message);
+        Assert.Equal(
+            "'db' runs 1 instance. If it fails, web is down. Add a standby.",
+            Render("'db' runs 1 instance.", $"Add a standby: {details}. Test it.")
+        );
     }
 
     [Fact]
     public void An_action_that_cannot_fit_is_replaced_by_the_command_that_shows_it()
     {
-        var finding = Analyze("db", "web") with { Message = "'db' runs 1 instance.", Fix = $"Move {new string('x', 180)}." };
-
         Assert.Equal(
             "'db' runs 1 instance. If it fails, web is down. 'spof explain' shows the fix.",
-            Messages.Complete(finding).Message
+            Render("'db' runs 1 instance.", $"Move {new string('x', 180)}.")
         );
     }
 
     [Fact]
     public void No_length_of_a_name_makes_a_message_too_long()
     {
-        var finding = Analyze("db", "web", "admin");
         for (var length = 1; length <= 253; length++)
         {
             var problem = $"'{new string('d', length)}' runs 1 instance.";
 
-            var message = Messages.Complete(finding with { Message = problem }).Message;
+            var message = Render(problem, "Add a standby.");
 
             Assert.InRange(message.Length, 1, Finding.MaxMessageLength);
             Assert.Equal(problem.Length <= Finding.MaxMessageLength, message.StartsWith(problem, StringComparison.Ordinal));
             Assert.Equal(problem.Length > Finding.MaxMessageLength, message.EndsWith('…'));
         }
+    }
+
+    private static string Render(string problem, string fix)
+    {
+        var system = new SystemBuilder()
+            .AddComponent("db")
+            .AddComponent("web", 3)
+            .AddDependency("web", "db")
+            .AddEntryPoint("web")
+            .Build();
+        var analysis = TargetAnalysis.AnalyzeTarget(system.Targets[0], new(), TestContext.Current.CancellationToken);
+        var violation = Assert.Single(SystemFindings.FindInTarget(analysis, new(system)));
+        return new FindingDecider(system, new([]), [])
+            .Decide(violation with { Problem = problem, Fix = Remedy.FromText(fix) })
+            .Message;
     }
 
     private static Finding Analyze(string database, params string[] callers)

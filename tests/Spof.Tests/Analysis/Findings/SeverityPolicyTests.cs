@@ -33,7 +33,7 @@ public sealed class SeverityPolicyTests
         "Use a shared store.",
         "code:Web/Program",
         "code:Web",
-        [],
+        [new(EvidenceLayer.Code, new("Web/Program.cs", 1), "AddSession()")],
         ImmutableSortedDictionary<string, string>.Empty
     );
 
@@ -115,12 +115,12 @@ public sealed class SeverityPolicyTests
     )
     {
         var target = Shop.Targets[0] with { Kind = kind, IsUnpublished = isUnpublished, UnreadProductionFormat = unreadFormat };
-        var thirdParty = SystemError with { Class = FailureClass.ThirdParty };
+        var error = new SeverityDecision(FindingLevel.Error, []);
 
-        var finding = SeverityPolicy.ApplyDeployment(SystemError, target);
+        var decision = SeverityPolicy.LimitByDeployment(error, target, FailureClass.Instance);
 
-        Assert.Equal((FindingLevel.Note, $"this is a development setup: {reason}"), Describe(finding));
-        Assert.Equal(thirdParty, SeverityPolicy.ApplyDeployment(thirdParty, target));
+        Assert.Equal((FindingLevel.Note, $"this is a development setup: {reason}"), Describe(decision));
+        Assert.Equal(error, SeverityPolicy.LimitByDeployment(error, target, FailureClass.ThirdParty));
     }
 
     [Theory]
@@ -130,11 +130,8 @@ public sealed class SeverityPolicyTests
     [InlineData("SPOF6001", FindingLevel.Error, "")]
     public void The_longest_matching_rule_setting_applies(string rule, FindingLevel level, string reason)
     {
-        var finding = SeverityPolicy.ApplySettings(
-            SystemError with
-            {
-                RuleId = rule,
-            },
+        var finding = SystemAnalyzer.ApplyRuleSettings(
+            new Finding(SystemError) { RuleId = rule },
             [new("SPOF700*", FindingLevel.Note), new("SPOF7001", FindingLevel.None), new("SPOF7*", FindingLevel.Warning)]
         );
 
@@ -145,21 +142,47 @@ public sealed class SeverityPolicyTests
     [InlineData(FindingLevel.Error, FindingLevel.Warning, "not an error for 14 days after its acceptance expired")]
     [InlineData(FindingLevel.Warning, FindingLevel.Warning, "")]
     [InlineData(FindingLevel.Note, FindingLevel.Note, "")]
-    public void The_grace_period_changes_only_errors(FindingLevel before, FindingLevel after, string reason) =>
-        Assert.Equal((after, reason), Describe(SeverityPolicy.ApplyGracePeriod(SystemError with { Level = before }, days: 14)));
+    public void The_grace_period_changes_only_errors(FindingLevel before, FindingLevel after, string reason)
+    {
+        var expired = new Acceptance(AcceptanceState.Grace, "ops", "planned", new(2026, 1, 1), null, new("risks.yml", 1));
+
+        var finding = FindingDecider.Decide(new Finding(SystemError) { Level = before }, new() { Acceptance = expired });
+
+        Assert.Equal((after, reason), Describe(finding));
+    }
+
+    [Fact]
+    public async Task The_copy_for_a_new_status_has_every_member()
+    {
+        var findings = (await Tool.Tests.Samples.Scanned.ScanSampleAsync("FragileShop")).Findings;
+        var members = typeof(Finding).GetProperties().Where(member => member.Name != nameof(Finding.Services));
+
+        Assert.All(findings, finding =>
+            Assert.All(members, member => Assert.Equal(member.GetValue(finding), member.GetValue(new Finding(finding))))
+        );
+    }
+
+    [Fact]
+    public void A_level_follows_from_the_latest_status_alone()
+    {
+        var lowered = FindingDecider.Decide(SystemError, new() { Setting = new("SPOF7001", FindingLevel.Note) });
+
+        Assert.Equal(FindingLevel.Note, lowered.Level);
+        Assert.Equal((FindingLevel.Error, ""), Describe(FindingDecider.Decide(lowered, FindingStatus.None)));
+    }
 
     private static void AssertNote(string reason, SeverityFacts facts)
     {
-        var decision = SeverityPolicy.Decide(facts);
+        var decision = SeverityPolicy.Rate(facts);
         Assert.Equal(FindingLevel.Note, decision.Level);
         Assert.Contains(reason, decision.Reasons);
     }
 
     private static (FindingLevel Level, string Reasons) Decide(FindingEffect effect, int tier) =>
-        Describe(SeverityPolicy.Decide(new SeverityFacts(effect) { EntryPoint = Web with { Tier = tier } }));
+        Describe(SeverityPolicy.Rate(new SeverityFacts(effect) { EntryPoint = Web with { Tier = tier } }));
 
     private static (FindingLevel Level, string Reasons) Decide(CodeFinding finding) =>
-        Describe(SeverityPolicy.Decide(finding, use: null, new CodeFindingMitigations(Shop, new(Shop)), wholes: []));
+        Describe(SeverityPolicy.Rate(new CodeViolations(Shop with { CodeFindings = [finding] }, []).FindAll().Single()));
 
     private static (FindingLevel Level, string Reasons) Describe(SeverityDecision decision) =>
         (decision.Level, string.Join("; ", decision.Reasons));

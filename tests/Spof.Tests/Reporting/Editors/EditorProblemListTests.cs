@@ -16,7 +16,7 @@ public sealed class EditorProblemListTests
     {
         var finding = Sample.CreateFinding("SPOF2002");
         var assessment = Sample.CreateAssessment(
-            finding with
+            new Finding(finding)
             {
                 TargetId = null,
                 Chain = [finding.Chain[0], Sample.CreateEvidence(layer, "settings", 1, "Host=orders-db")],
@@ -47,7 +47,7 @@ public sealed class EditorProblemListTests
     {
         var value = new SourcePosition("values.yaml", 4);
         var template = new SourcePosition("templates/db.yaml", 9) { ValuePosition = value };
-        var finding = Sample.CreateFinding() with { Chain = [new(EvidenceLayer.Manifest, template, "replicas: 1")] };
+        var finding = new Finding(Sample.CreateFinding()) { Chain = [new(EvidenceLayer.Manifest, template, "replicas: 1")] };
 
         var problem = Assert.Single(EditorProblemList.ListFindings(Sample.CreateAssessment(finding)));
 
@@ -57,7 +57,7 @@ public sealed class EditorProblemListTests
     [Fact]
     public void Scanned_text_cannot_add_lines_to_a_message()
     {
-        var finding = Sample.CreateFinding(message: "one\ntwo") with
+        var finding = new Finding(Sample.CreateFinding(message: "one\ntwo"))
         {
             Services =
             [

@@ -57,7 +57,7 @@ public sealed class SarifReportTests
     public void Findings_of_one_rule_on_one_line_are_different_alerts()
     {
         var finding = Sample.CreateFinding();
-        var results = GetRun(Write(Sample.CreateAssessment(finding, finding with { Fingerprint = "fedcba9876543210" })))
+        var results = GetRun(Write(Sample.CreateAssessment(finding, new Finding(finding) { Fingerprint = "fedcba9876543210" })))
             .GetProperty("results")
             .EnumerateArray();
 
@@ -80,7 +80,7 @@ public sealed class SarifReportTests
     public void No_text_contains_an_invisible_character()
     {
         const string Hidden = "a\u200Bb\uFEFFc\u202Ed\u00ADe";
-        var finding = Sample.CreateFinding(name: Hidden, message: Hidden) with
+        var finding = new Finding(Sample.CreateFinding(name: Hidden, message: Hidden))
         {
             NodeId = Hidden,
             Advice = Hidden,
@@ -124,11 +124,11 @@ public sealed class SarifReportTests
     [Fact]
     public void A_third_party_is_located_at_the_call_and_a_domain_at_the_first_deciding_line()
     {
-        Assert.Equal("src/Orders/Program.cs", Place(Sample.CreateFinding() with { Class = FailureClass.ThirdParty }));
+        Assert.Equal("src/Orders/Program.cs", Place(new Finding(Sample.CreateFinding()) { Class = FailureClass.ThirdParty }));
         Assert.Equal(
             "deploy/a.yaml",
             Place(
-                Sample.CreateFinding("SPOF7004") with
+                new Finding(Sample.CreateFinding("SPOF7004"))
                 {
                     Class = FailureClass.Zone,
                     Chain =
@@ -183,7 +183,7 @@ public sealed class SarifReportTests
     [Fact]
     public void Paths_are_relative_to_the_repository_and_encoded()
     {
-        var finding = Sample.CreateFinding() with
+        var finding = new Finding(Sample.CreateFinding())
         {
             Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, "my deploy/a#b.yaml", 1, "replicas: 1")],
         };
@@ -197,7 +197,7 @@ public sealed class SarifReportTests
     [InlineData("../../Directory.Build.props", "Directory.Build.props")]
     public void A_path_outside_the_scanned_folder_is_relative_to_the_repository(string path, string expected)
     {
-        var finding = Sample.CreateFinding() with
+        var finding = new Finding(Sample.CreateFinding())
         {
             Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, path, 1, "replicas: 1")],
         };
@@ -252,10 +252,7 @@ public sealed class SarifReportTests
     {
         var sarif = Write(
             Sample.CreateAssessment(
-                Sample.CreateFinding() with
-                {
-                    TargetRole = TargetRole.Development,
-                },
+                new Finding(Sample.CreateFinding()) { TargetRole = TargetRole.Development },
                 Sample.CreateFinding(level: FindingLevel.None)
             )
         );

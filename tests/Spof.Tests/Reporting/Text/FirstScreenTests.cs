@@ -51,7 +51,7 @@ public sealed class FirstScreenTests
     [Fact]
     public void An_outage_that_rests_on_several_assumptions_is_possible_and_no_all_clear()
     {
-        var finding = Sample.CreateFinding(level: FindingLevel.Note) with { Basis = PremiseBasis.Unknown };
+        var finding = new Finding(Sample.CreateFinding(level: FindingLevel.Note)) { Basis = PremiseBasis.Unknown };
 
         var screen = Write(WithoutUnknowns(Sample.CreateAssessment(finding)));
 
@@ -99,7 +99,9 @@ public sealed class FirstScreenTests
             null,
             new SourcePosition(".spof/risks.yml", 1)
         );
-        var assessment = WithoutUnknowns(Sample.CreateAssessment(Sample.CreateFinding() with { Acceptance = acceptance }));
+        var assessment = WithoutUnknowns(
+            Sample.CreateAssessment(new Finding(Sample.CreateFinding()) { Acceptance = acceptance })
+        );
         Assert.StartsWith("shop: 1 accepted single point of failure (", Write(assessment), StringComparison.Ordinal);
         Assert.StartsWith(
             "shop: no single point of failure (",
@@ -117,12 +119,10 @@ public sealed class FirstScreenTests
         [
             .. Enumerable
                 .Range(1, 7)
-                .Select(i =>
-                    Sample.CreateFinding(name: $"orders-db-{i}") with
-                    {
-                        Fix = "Add a standby with automatic failover, and a connection string that follows it.",
-                    }
-                ),
+                .Select(i => new Finding(Sample.CreateFinding(name: $"orders-db-{i}"))
+                {
+                    Fix = "Add a standby with automatic failover, and a connection string that follows it.",
+                }),
         ];
         var text = Write(WithoutUnknowns(Sample.CreateAssessment(findings)), new TerminalStyle(width, HasColor: false));
         Assert.All(text.Split('\n'), line => Assert.True(line.Length <= width, line));
@@ -148,7 +148,7 @@ public sealed class FirstScreenTests
     public void Of_more_than_ten_kinds_a_warning_is_cut_and_named()
     {
         var warnings = Enumerable.Range(11, 10).Select(i => CreateSetting($"SPOF70{i}", i));
-        var error = CreateSetting("SPOF7060", 21) with { Level = FindingLevel.Error };
+        var error = new Finding(CreateSetting("SPOF7060", 21)) { Level = FindingLevel.Error };
 
         var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. warnings, error])));
 
@@ -157,7 +157,7 @@ public sealed class FirstScreenTests
     }
 
     private static Finding CreateSetting(string rule, int number) =>
-        Sample.CreateFinding(rule, FindingLevel.Warning, $"web-{number}", $"Problem {number}.") with
+        new Finding(Sample.CreateFinding(rule, FindingLevel.Warning, $"web-{number}", $"Problem {number}."))
         {
             Class = null,
             Fix = $"Change setting {number}.",

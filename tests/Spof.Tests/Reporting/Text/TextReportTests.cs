@@ -92,7 +92,7 @@ public sealed class TextReportTests
                 Cost = 3,
             },
         };
-        var assessment = Sample.CreateAssessment(Sample.CreateFinding() with { Advice = advice.Id }) with
+        var assessment = Sample.CreateAssessment(new Finding(Sample.CreateFinding()) { Advice = advice.Id }) with
         {
             Targets = [new TargetAssessment { TargetId = "k8s", Advice = [advice] }],
         };
@@ -114,7 +114,7 @@ public sealed class TextReportTests
         var services = Enumerable.Range(1, 42).Select(i => new ServiceImpact { ServiceId = $"s{i}", Name = $"s{i}" });
         Assert.Contains(
             "affects   s1, s2, s3, s4, s5, s6, s7, s8, s9, s10 and 32 more\n",
-            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Services = [.. services] })),
+            Write(Sample.CreateAssessment(new Finding(Sample.CreateFinding()) { Services = [.. services] })),
             StringComparison.Ordinal
         );
     }
@@ -180,7 +180,9 @@ public sealed class TextReportTests
             .Range(1, lines)
             .Select(i => Sample.CreateEvidence(EvidenceLayer.Manifest, $"deploy/{i}.yaml", 3, "nodeName: h1"));
         var text = Write(
-            Sample.CreateAssessment(Sample.CreateFinding("SPOF7003") with { Class = FailureClass.Host, Chain = [.. chain] })
+            Sample.CreateAssessment(
+                new Finding(Sample.CreateFinding("SPOF7003")) { Class = FailureClass.Host, Chain = [.. chain] }
+            )
         );
         Assert.Equal(5, text.Split("nodeName: h1").Length - 1);
         Assert.Equal(rest is not null, text.Contains($"                 {rest ?? "and"}", StringComparison.Ordinal));
@@ -198,7 +200,7 @@ public sealed class TextReportTests
         string place
     )
     {
-        var finding = Sample.CreateFinding(rule) with { Class = failureClass, NodeId = node };
+        var finding = new Finding(Sample.CreateFinding(rule)) { Class = failureClass, NodeId = node };
         Assert.Contains($"\n  {place}  ", Write(Sample.CreateAssessment(finding), TextDetail.Minimal), StringComparison.Ordinal);
     }
 
@@ -271,7 +273,7 @@ public sealed class TextReportTests
     [Fact]
     public void An_accepted_risk_still_affects_the_entry_point_but_is_not_a_finding()
     {
-        var accepted = Sample.CreateFinding() with
+        var accepted = new Finding(Sample.CreateFinding())
         {
             Acceptance = new Acceptance(
                 AcceptanceState.Accepted,
@@ -381,16 +383,13 @@ public sealed class TextReportTests
         );
         Assert.Equal(
             "",
-            Write(Sample.CreateAssessment(Sample.CreateFinding() with { Acceptance = acceptance }), TextDetail.Quiet)
+            Write(Sample.CreateAssessment(new Finding(Sample.CreateFinding()) { Acceptance = acceptance }), TextDetail.Quiet)
         );
         Assert.NotEqual(
             "",
             Write(
                 Sample.CreateAssessment(
-                    Sample.CreateFinding() with
-                    {
-                        Acceptance = acceptance with { State = AcceptanceState.Grace },
-                    }
+                    new Finding(Sample.CreateFinding()) { Acceptance = acceptance with { State = AcceptanceState.Grace } }
                 ),
                 TextDetail.Quiet
             )
@@ -400,7 +399,7 @@ public sealed class TextReportTests
     [Fact]
     public void Scanned_text_cannot_inject_terminal_control_sequences()
     {
-        var hostile = Sample.CreateFinding(name: "db\u001b]0;x\u0007\r\nERROR fake") with
+        var hostile = new Finding(Sample.CreateFinding(name: "db\u001b]0;x\u0007\r\nERROR fake"))
         {
             Chain = [Sample.CreateEvidence(EvidenceLayer.Manifest, "a\u001b[2J.yaml", 1, "x\u202Ey")],
         };

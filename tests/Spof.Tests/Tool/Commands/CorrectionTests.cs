@@ -114,7 +114,7 @@ public sealed class CorrectionTests : IDisposable
     [Theory]
     [InlineData(
         "deny: Mial in desk/Program.cs does not retry",
-        "the nearest entry is premises: [{ deny: 'Mail in desk/Program.cs does not retry' }]"
+        "the nearest entry is premises: [{ deny: 'no-retries(Mail, desk/Program.cs)' }]"
     )]
     [InlineData("deny: desk requires mail", "the nearest entry is links: [{ from: 'desk', to: 'mail', strength: none }]")]
     [InlineData("confirm: Mail in desk/Program.cs does not retry", "has no effect")]

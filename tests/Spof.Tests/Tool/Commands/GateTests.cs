@@ -133,7 +133,7 @@ public sealed class GateTests
     [InlineData(FailureClass.ThirdParty, false)]
     public void A_certain_single_instance_fails_the_gate_at_any_coverage(FailureClass failureClass, bool fails)
     {
-        var finding = CreateFinding(FindingLevel.Error, TargetRole.Analyzed) with
+        var finding = new Finding(CreateFinding(FindingLevel.Error, TargetRole.Analyzed))
         {
             Class = failureClass,
             Verdict = OutageCertainty.Certain,
@@ -184,7 +184,7 @@ public sealed class GateTests
     {
         var assessment = CreateAssessment(null) with
         {
-            Findings = [CreateFinding(level, TargetRole.Analyzed) with { RuleId = rule }],
+            Findings = [new Finding(CreateFinding(level, TargetRole.Analyzed)) { RuleId = rule }],
         };
         var result = QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false, budget);
         Assert.Equal((code, reason), (result.Code, result.Reason));

@@ -84,7 +84,7 @@ public sealed class AbsenceTests
         const string Plugin = """
             public class Rates : IRates
             {
-                public Task<string> GetAsync() => new HttpClient().GetStringAsync("https://feed.northbank.net/rates");
+                public Task<string> GetAsync() => new HttpClient().GetStringAsync("https://rates.northbank.internal/");
             }
             """;
         const string Project = """

@@ -130,10 +130,11 @@ public sealed class MinorLossTests
     }
 
     [Theory]
-    [InlineData("api.tidetables.io", 19, true)]
-    [InlineData("api.tidetables.io", 18, false)]
+    [InlineData("api.tidetables.io", 7, true)]
+    [InlineData("api.tidetables.io", 6, false)]
+    [InlineData("api.tidetables.io", 0, false)]
     [InlineData("api.stripe.com", 19, false)]
-    public async Task A_third_party_that_one_route_in_twenty_requires_is_a_note(string host, int otherRoutes, bool isNote)
+    public async Task A_third_party_that_one_route_in_eight_requires_is_a_note(string host, int otherRoutes, bool isNote)
     {
         var routes = string.Concat(Enumerable.Range(0, otherRoutes).Select(n => $"""app.MapGet("/page{n}", () => 1);"""));
         var call = $"""app.MapGet("/rare", () => new HttpClient().GetStringAsync("https://{host}/"));""";

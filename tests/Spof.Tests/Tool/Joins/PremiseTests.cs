@@ -206,7 +206,7 @@ public sealed class PremiseTests
     [Theory]
     [InlineData("", true)]
     [InlineData("public void OnPost() => TempData.Clear();", false)]
-    public async Task Local_keys_without_a_known_use_are_a_conditional_warning(string handler, bool isConditional)
+    public async Task Local_keys_without_a_known_use_are_a_note(string handler, bool isNote)
     {
         var page = $"class Page : Microsoft.AspNetCore.Mvc.RazorPages.PageModel {{ {handler} }}";
         var system = new SmallSystem()
@@ -215,7 +215,7 @@ public sealed class PremiseTests
 
         var finding = await system.GetFindingAsync("SPOF4004");
 
-        Assert.Equal((FindingLevel.Warning, isConditional), (finding!.Level, finding.Condition is not null));
+        Assert.Equal((isNote ? FindingLevel.Note : FindingLevel.Warning, null), (finding!.Level, finding.Condition));
     }
 
     [Theory]

@@ -70,12 +70,12 @@ public sealed class WarningConfirmationTests
     }
 
     [Fact]
-    public async Task An_unresolved_call_keeps_the_warning_and_is_its_reason()
+    public async Task Without_a_witness_it_is_a_note_that_names_the_unresolved_call()
     {
         var finding = await CreateSystem(Registration, """app.MapGet("/run", (IJobs jobs) => jobs.RunAsync());""")
             .GetFindingAsync("SPOF3001");
 
-        Assert.Equal((FindingLevel.Warning, null), (finding!.Level, finding.CallPath));
+        Assert.Equal((FindingLevel.Note, null), (finding!.Level, finding.CallPath));
         Assert.Contains(finding.Unknowns, unknown => unknown.Reason.Contains("IJobs.RunAsync", StringComparison.Ordinal));
     }
 

@@ -166,14 +166,12 @@ public sealed class FormatTests : IDisposable
         [
             .. Enumerable
                 .Range(0, 5000)
-                .Select(i =>
-                    sample.Findings[0] with
-                    {
-                        Level = FindingLevel.Error,
-                        Fingerprint = $"{i:x16}",
-                        Message = new string('語', 300),
-                    }
-                ),
+                .Select(i => new Finding(sample.Findings[0])
+                {
+                    Level = FindingLevel.Error,
+                    Fingerprint = $"{i:x16}",
+                    Message = new string('語', 300),
+                }),
         ];
         var assessment = BaselineComparison.Compare(sample with { Findings = many }, Baseline.Empty);
         using StringWriter comment = new(),

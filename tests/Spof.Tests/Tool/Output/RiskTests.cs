@@ -198,7 +198,8 @@ public sealed class RiskTests
 
         var screen = await GetScreenAsync(system);
 
-        Assert.Matches(@"(?s)\n! Orders does not retry.*\n  ! Bills does not retry", screen);
+        Assert.Matches(@"\n! 2 database clients do not retry: '\w+' \(1 route or job\) and '\w+' \(1 route or job\)", screen);
+        Assert.Single(screen.Split('\n'), line => line.Contains("Fix:", StringComparison.Ordinal));
     }
 
     [Fact]

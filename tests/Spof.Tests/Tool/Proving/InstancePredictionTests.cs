@@ -90,6 +90,9 @@ public sealed class InstancePredictionTests
         var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
 
         var web = system.AnalyzedTargets.SelectMany(target => target.Components).Single(component => component.Name == "web");
-        Assert.Contains(ruleId, LocalStateFinder.FindAll(system, web).Select(state => state.RuleId));
+        Assert.Contains(
+            ruleId,
+            new ScaleOutObstacles(system).Find(web, ObstacleWeight.Tolerated).Select(obstacle => obstacle.RuleId)
+        );
     }
 }
