@@ -101,7 +101,7 @@ internal sealed class CodePremises(SystemModel system)
         var name = CodeViolations.GetName(finding);
         var project = new NodeId(finding.ProjectId).Path;
         var isAboutRetries = finding.Rule.Use == RequiredUse.FailingCall;
-        if (use is { Basis: >= PremiseBasis.Guessed })
+        if (use is { IsPresumed: true })
         {
             var (code, claim) = isAboutRetries
                 ? (PremiseCode.Required, "a route or job requires")

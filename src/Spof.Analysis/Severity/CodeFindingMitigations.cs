@@ -20,9 +20,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             { Properties.EndsProcess: true } when ServesRoutes(finding) == false && !HasOtherWork(finding) =>
                 "its process serves no route and has no other work, so it can exit and restart",
             { Properties.IsHardCoded: true } => FindForAddress(finding),
-            { Rule.Use: RequiredUse.FailingCall }
-                when use is { Clients: [_, ..] clients }
-                    && clients.TrueForAll(client => IsOneOff(client.Program) || IsSideJob(client.Program)) =>
+            { Rule.Use: RequiredUse.FailingCall } when use is not null && RunsOnlyOnce(use) =>
                 "it is in a program that runs once and ends",
             { Rule.Use: RequiredUse.FailingCall, Properties.IsDatabase: false }
                 when use is not null && IsMarginal(finding.Properties.VendorCategory, use.Clients) => MarginalUse.Reason,
@@ -165,7 +163,7 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             (other.RuleId, other.ProjectId, other.Level) == (finding.RuleId, finding.ProjectId, finding.Level)
             && other.Stated is null
             && IsAboutNamedClient(other)
-            && !uses.Find(other)!.IsRefuted
+            && HasWitness(other)
         );
 
     /// <summary>
@@ -181,8 +179,15 @@ internal sealed class CodeFindingMitigations(SystemModel system, UseIndex uses)
             && !_undeployedProjectIds.Contains(other.ProjectId)
             && !_commandLineToolIds.Contains(other.ProjectId)
             && (other.ProjectId == finding.ProjectId || SharesDatabase(finding, other))
-            && !uses.Find(other)!.IsRefuted
+            && HasWitness(other)
         );
+
+    /// <summary>Only a finding that stays a warning can stand for another.</summary>
+    private bool HasWitness(CodeFinding finding) =>
+        uses.Find(finding) is { IsRefuted: false, Basis: PremiseBasis.Read } use && !RunsOnlyOnce(use);
+
+    private bool RunsOnlyOnce(FindingUse use) =>
+        use.Clients.Count > 0 && use.Clients.TrueForAll(client => IsOneOff(client.Program) || IsSideJob(client.Program));
 
     private bool SharesDatabase(CodeFinding one, CodeFinding other)
     {

@@ -31,41 +31,8 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
 
     /// <summary>Returns what fails without each address. <c>spof routes</c> lists the same entry points for that address.</summary>
     public IEnumerable<FailingCalls> FindFailingCalls() =>
-        CountByAddress(Calls.Where(call => call.Need.When is null && IsRequired(call)));
-
-    /// <summary>
-    /// Returns what may fail without a database that at least half of the program's database work calls. A failure then reaches
-    /// some of it, even if the outcome of each call is undecided.
-    /// </summary>
-    public IEnumerable<FailingCalls> FindCallsOfMainDatabase()
-    {
-        var databaseIds = GetDatabases().Select(database => database.Id).ToHashSet();
-        var total = Program.Entries.Count(entry =>
-            IsRouteOrJob(entry) && entry.Needs.Any(need => databaseIds.Contains(need.Dependency))
-        );
-        return CountByAddress(Calls.Where(call => call.Need.Level > DependencyStrength.Soft))
-            .Where(calls => calls.Path.EntryCount * 2 >= total);
-    }
-
-    /// <summary>Returns true for the only database of a service whose work a library dispatches, so that no call is known.</summary>
-    public bool IsOnlyDatabaseOfService() =>
-        Program.Kind is ProjectKind.Web or ProjectKind.Worker
-        && (
-            Program.Kind == ProjectKind.Web
-            || Program.Entries.Any(entry => entry.IsRepeated || entry.GetUnresolvedWork().Any() && IsRouteOrJob(entry))
-        )
-        && HasNoWork
-        && Dependencies.Count > 0
-        && !GetDatabases().Except(Dependencies).Any();
-
-    private static bool IsRouteOrJob(ProgramEntry entry) => entry.Kind is not (EntryKind.Startup or EntryKind.Health);
-
-    private IEnumerable<CodeDependency> GetDatabases() =>
-        Program.Dependencies.Where(client => Server.FindByName(client.Technology)?.Kind == ServerKind.Database);
-
-    private IEnumerable<FailingCalls> CountByAddress(IEnumerable<EntryCall> selected) =>
-        from call in selected
-        where IsWork(call)
+        from call in Calls
+        where call.Need.When is null && IsRequired(call) && IsWork(call)
         join dependency in Dependencies on call.Need.Dependency equals dependency.Id
         group call by dependency.GetAddressName() into calls
         let example = calls.MinBy(call =>
@@ -73,6 +40,39 @@ internal sealed record ClientUse(CodeProject Program, List<CodeDependency> Depen
         )
         let path = new FailingCallPath(example.Entry.Name, calls.DistinctBy(call => call.Entry.Name).Count(), example.Need.Chain)
         select new FailingCalls(calls.Key, example.Need.Dependency, path);
+
+    /// <summary>Returns why this is the main database of its program although no call is known to fail; null if it is not.</summary>
+    public string? DescribeMainDatabase()
+    {
+        var databaseIds = Program
+            .Dependencies.Where(client => Server.FindByName(client.Technology)?.Kind == ServerKind.Database)
+            .Select(client => client.Id)
+            .ToHashSet();
+        var total = Program.Entries.Count(entry =>
+            IsRouteOrJob(entry) && entry.Needs.Any(need => databaseIds.Contains(need.Dependency))
+        );
+        if (total == 0)
+        {
+            return Dependencies.Count > 0 && IsService()
+                ? $"a library dispatches the database work of '{Program.AssemblyName}'"
+                : null;
+        }
+
+        var own = Calls
+            .Where(call => call.Need.Level > DependencyStrength.Soft && IsWork(call))
+            .DistinctBy(call => call.Entry.Name)
+            .Count();
+        return own * 2 >= total ? $"at least half of the database work of '{Program.AssemblyName}' may require it" : null;
+    }
+
+    private static bool IsRouteOrJob(ProgramEntry entry) => entry.Kind is not (EntryKind.Startup or EntryKind.Health);
+
+    private bool IsService() =>
+        Program.Kind == ProjectKind.Web
+        || (
+            Program.Kind == ProjectKind.Worker
+            && Program.Entries.Any(entry => IsRouteOrJob(entry) && entry.GetUnresolvedWork().Any())
+        );
 
     /// <summary>An entry point also requires the client if only its address is undecided.</summary>
     private bool IsRequired(EntryCall call) =>

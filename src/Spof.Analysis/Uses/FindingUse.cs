@@ -25,6 +25,9 @@ internal sealed record FindingUse(CodeUsage Usage, string Reason, PremiseBasis B
     /// <summary>The client in each program that contains it; empty for a finding about other code.</summary>
     public List<ClientUse> Clients { get; init; } = [];
 
+    /// <summary>True if the call graph does not show the use, so that the user can deny it.</summary>
+    public bool IsPresumed { get; init; } = Basis != PremiseBasis.Read;
+
     public bool IsRefuted => Usage != CodeUsage.Required;
 
     /// <summary>Returns the value of the finding's <c>callGraph</c> property.</summary>
@@ -43,12 +46,7 @@ internal sealed record FindingUse(CodeUsage Usage, string Reason, PremiseBasis B
     public static FindingUse FromCalls(CodeFinding finding, List<ClientUse> clients, Predicate<CodeProject> hasUnknownEntries)
     {
         var namedAddress = finding.Properties.ConfigurationKey ?? finding.Properties.Host;
-        var failures = clients.SelectMany(client => client.FindFailingCalls()).ToList();
-        if (failures.Count == 0 && finding.Properties.IsDatabase)
-        {
-            failures.AddRange(clients.SelectMany(client => client.FindCallsOfMainDatabase()));
-        }
-
+        var failures = clients.SelectMany(client => client.FindFailingCalls());
         if (failures.MaxBy(calls => (calls.Address == namedAddress, calls.Path.EntryCount)) is { } failing)
         {
             return new(CodeUsage.Required, failing.Path.Describe()) { Failing = failing };
@@ -60,8 +58,9 @@ internal sealed record FindingUse(CodeUsage Usage, string Reason, PremiseBasis B
             .DefaultIfEmpty("no analyzed program contains this code");
         if (doubts.OfType<string>().FirstOrDefault() is { } doubt)
         {
-            return finding.Properties.IsDatabase && clients.Find(client => client.IsOnlyDatabaseOfService()) is { } only
-                ? new(CodeUsage.Required, $"it is the only database of '{only.Program.AssemblyName}'")
+            var databases = finding.Properties.IsDatabase ? clients : [];
+            return databases.Select(client => client.DescribeMainDatabase()).OfType<string>().FirstOrDefault() is { } reason
+                ? new(CodeUsage.Required, reason) { IsPresumed = true }
                 : new(CodeUsage.Required, doubt, PremiseBasis.Unknown);
         }
 

@@ -203,6 +203,9 @@ internal sealed class UseIndex
             RuleSubject.Outcome => PremiseBasis.Guessed,
             _ => PremiseBasis.Unknown,
         };
-        return new(CodeUsage.Required, "the call graph does not contain all of this code, but a library may call it", basis);
+        return new(CodeUsage.Required, "the call graph does not contain all of this code, but a library may call it", basis)
+        {
+            IsPresumed = true,
+        };
     }
 }

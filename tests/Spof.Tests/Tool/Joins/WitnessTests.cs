@@ -32,6 +32,34 @@ public sealed class WitnessTests
         Assert.Equal((FindingLevel.Warning, 2, null), (finding!.Level, finding.CallPath?.EntryCount, finding.Condition));
     }
 
+    [Theory]
+    [InlineData("", FindingLevel.Warning)]
+    [InlineData("""app.MapPost("/bills", (Bills db) => db.SaveChangesAsync());""", FindingLevel.Note)]
+    public async Task A_database_without_a_known_call_is_a_warning_unless_the_routes_use_another(string route, FindingLevel level)
+    {
+        const string Setup = """
+            builder.Services.AddDbContext<Orders>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Orders")));
+            builder.Services.AddDbContext<Bills>(o => o.UseNpgsql(builder.Configuration.GetConnectionString("Bills")));
+            """;
+
+        var assessment = await new SmallSystem().AddProgram("desk", Setup, route, Contexts, Npgsql).ScanAsync();
+
+        Assert.Equal(level, assessment.Findings.Single(f => f is { RuleId: "SPOF2003", NodeName: "Orders" }).Level);
+    }
+
+    [Fact]
+    public async Task The_use_of_a_main_database_without_a_known_call_can_be_denied()
+    {
+        const string Setup = """builder.Services.AddDbContext<Orders>(o => o.UseNpgsql("Host=orders"));""";
+        var denial = new PremiseSetting("required(Orders, desk)", IsTrue: false, new("spof.yml", 1));
+
+        var assessment = await new SmallSystem()
+            .AddProgram("desk", Setup, "", Contexts, Npgsql)
+            .ScanAsync(SpofSettings.Default with { Premises = [denial] });
+
+        Assert.DoesNotContain(assessment.Findings, finding => finding.RuleId == "SPOF2003");
+    }
+
     [Fact]
     public async Task Clients_of_one_generic_registration_keep_their_own_routes()
     {
