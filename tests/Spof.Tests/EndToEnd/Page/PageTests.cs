@@ -150,11 +150,11 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
 
         await page.TypeAsync("[type=search]", "stocksetup.cs retry ");
         Assert.StartsWith("'orders-db' runs 1 instance", await page.GetTextAsync(".statement"), StringComparison.Ordinal);
-        Assert.Equal("1 of 9 risks", await page.GetTextAsync(".risks h2"));
+        Assert.Equal("1 of 10 risks", await page.GetTextAsync(".risks h2"));
 
         await page.ClickButtonAsync("Show all");
         await page.SelectAsync("[data-key=level]", "note");
-        Assert.Equal(["0 of 9 risks", "3 of 3 notes"], await page.GetTextsAsync("h2"));
+        Assert.Equal(["0 of 10 risks", "3 of 3 notes"], await page.GetTextsAsync("h2"));
 
         await page.ShowAsync("rule=SPOF7001&service=notifier");
         Assert.DoesNotContain(await page.GetTextsAsync(".statement"), text => text.Contains("'edge'", StringComparison.Ordinal));
