@@ -90,6 +90,25 @@ internal sealed record CoverageGap(string Id, string Reason, CoverageGapScope Sc
         }
     }
 
+    /// <summary>
+    /// Returns the programs without a workload if they show that a deployment was not read: a file that may deploy them is unread
+    /// or invalid, or they are the majority. Otherwise they are only stated.
+    /// </summary>
+    private static List<UnlinkedEndpoint> FindProgramsOfUnreadDeployment(SystemModel system)
+    {
+        List<UnlinkedEndpoint> unjoined = system.HasProductionDeployment ? [.. system.UnjoinedPrograms] : [];
+        var joinedCount = system
+            .AnalyzedTargets.SelectMany(t => t.Components)
+            .Where(c => c.ProjectEvidence is not null)
+            .SelectMany(c => c.Projects)
+            .Distinct()
+            .Count();
+        var mayBeInUnreadFile = system.Gaps.Any(g =>
+            g.Deploys is not null || g is { IsError: true, Subject: GapSubject.Input or GapSubject.Rendering }
+        );
+        return mayBeInUnreadFile || unjoined.Count > joinedCount ? unjoined : [];
+    }
+
     private static IEnumerable<CoverageGap> FindMissingParts(Assessment assessment)
     {
         const CoverageGapScope Scope = CoverageGapScope.PassingResults;
@@ -103,7 +122,7 @@ internal sealed record CoverageGap(string Id, string Reason, CoverageGapScope Sc
             yield return new($"missing:{gap.At.Path}", DescribeMissingInput(gap), Scope);
         }
 
-        foreach (var program in assessment.System.HasProductionDeployment ? assessment.System.UnjoinedPrograms : [])
+        foreach (var program in FindProgramsOfUnreadDeployment(assessment.System))
         {
             yield return new($"program:{program.Text}", $"no workload is known to run {SafeText.MakeSafe(program.Text)}", Scope);
         }

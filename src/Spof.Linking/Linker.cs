@@ -75,11 +75,15 @@ public static class Linker
         var isProduction = selection.Stated.IsSpecified || options.Settings.MinimumCoverage <= 0;
         var manifestGaps = isProduction ? [] : manifests.Gaps.Select(selection.DowngradeIfOutOfScope);
         var mayBeDeployedElsewhere =
-            options.IsFragment || (manifests.Targets.Any(t => t.IsCloud) && !manifests.Targets.Any(t => t.IsStartedByPipeline));
+            options.IsFragment
+            || (
+                manifests.Targets.Any(t => t.IsCloud)
+                && !selection.AnalyzedDeployments.Any(f => f is { IsLocal: true, IsDeployed: true })
+            );
         var analyzedTargets = selection.AnalyzedDeployments.Select(f =>
             targets.Link(f.Target, TargetRole.Analyzed) with
             {
-                UnreadProductionFormat = f.FindUnreadProductionFormat(manifestGaps),
+                UnreadProductionFormat = f.FindUnreadProductionFormat(manifestGaps, selection.Jobs),
                 IsUnpublished =
                     !isProduction
                     && (
@@ -112,6 +116,7 @@ public static class Linker
             .Select(p => p.Id)
             .ToHashSet(StringComparer.Ordinal);
 
+        var sharedKeyIds = PlatformKeys.FindProjectIds(code, matcher, selection);
         var guessedTools = selection.ShouldAnalyzeCodeAlone ? [] : selection.UndeployedPrograms.Where(matcher.IsGuessedTool);
         var guessedTests = selection
             .NonProductionPrograms.SelectMany(folder => folder)
@@ -155,7 +160,9 @@ public static class Linker
                 .. code.Assumptions,
             ],
             Projects = code.Projects,
-            CodeFindings = code.Findings.RemoveAll(f => excludedProjectIds.Contains(f.ProjectId)),
+            CodeFindings = code.Findings.RemoveAll(f =>
+                excludedProjectIds.Contains(f.ProjectId) || (f.Properties.UsesDefaultKeys && sharedKeyIds.Contains(f.ProjectId))
+            ),
             ProgramDeployments =
             [
                 .. ProgramDeployments.Describe(

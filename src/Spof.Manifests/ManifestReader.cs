@@ -104,9 +104,7 @@ public static class ManifestReader
             .Select(o => o.File!.Folder)
             .ToHashSet(StringComparer.Ordinal);
         UnsupportedFormatReporter.AddGaps(unread, scanContext, manifestFolders);
-        scanContext.AddGaps(Pipelines.ReleaseDetector.FindReleases(scanContext.Pipelines));
-        var model = new UnreadReleases(scanContext).Mark(scanContext.ToModel());
-        return new GapContentHasher(files, options.Environment).AddHashes(model) with
+        return new GapContentHasher(files, options.Environment).AddHashes(scanContext.ToModel()) with
         {
             UnusedArguments = [.. unused],
             ImageBuilds = [.. images],
@@ -115,7 +113,7 @@ public static class ManifestReader
     }
 
     /// <summary>
-    /// Finds the images and packages that the repository builds, and the workloads that pipelines deploy them to.
+    /// Finds the images and packages that the repository builds, the jobs that deploy, and the workloads that they deploy to.
     /// </summary>
     private static (List<ImageBuild> Images, List<PublishedPackage> Packages) ReadBuildsAndReleases(
         ManifestScanContext scanContext
@@ -123,16 +121,18 @@ public static class ManifestReader
     {
         List<ImageBuild> images = [];
         List<PublishedPackage> packages = [];
-        if (scanContext.Files.Paths.Any(PublishedPackage.IsProjectFile))
+        scanContext.RunIsolated(RootPosition, "reading builds and releases", () =>
         {
-            scanContext.RunIsolated(RootPosition, "reading builds and releases", () =>
+            var releases = new ReleaseLinker(scanContext, images, packages);
+            if (scanContext.Files.Paths.Any(PublishedPackage.IsProjectFile))
             {
-                images = new ImageBuildFinder(scanContext).FindAll();
-                packages = PublishedPackage.FindAll(scanContext);
-                new ReleaseLinker(scanContext, images, packages).LinkReleases();
-            });
-        }
+                images.AddRange(new ImageBuildFinder(scanContext).FindAll());
+                packages.AddRange(PublishedPackage.FindAll(scanContext));
+                releases.LinkReleases();
+            }
 
+            new DeployJobReader(scanContext, releases.FindBuild).Read();
+        });
         return (images, packages);
     }
 

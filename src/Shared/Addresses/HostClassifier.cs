@@ -20,6 +20,22 @@ internal static class HostClassifier
         "host.containers.internal",
     };
 
+    /// <summary>Public domains whose names all resolve to 127.0.0.1.</summary>
+    private static readonly string[] LoopbackDomains = ["localhost", "localtest.me", "lvh.me"];
+
+    private static readonly string[] DevelopmentWords =
+    [
+        "dev",
+        "develop",
+        "development",
+        "test",
+        "qa",
+        "uat",
+        "staging",
+        "stg",
+        "sandbox",
+    ];
+
     private static readonly string[] DocumentationDomains = ["example.com", "example.org", "example.net", "example.edu"];
 
     private static readonly string[] DocumentationSuffixes = [".example", ".invalid", ".test"];
@@ -100,6 +116,17 @@ internal static class HostClassifier
         return false;
     }
 
+    /// <summary>
+    /// Returns true if a subdomain names an environment for developers or tests, as in <c>login-qa.contoso.com</c>. Azure DevOps
+    /// has such a name in production.
+    /// </summary>
+    public static bool IsDevelopmentHost(string host)
+    {
+        var labels = Normalize(host).Split('.');
+        return labels.Take(labels.Length - 2).SelectMany(label => label.Split('-')).Any(DevelopmentWords.Contains)
+            && Normalize(host) != "dev.azure.com";
+    }
+
     /// <summary>Returns the host in lowercase, without brackets or a trailing dot.</summary>
     public static string Normalize(string host)
     {
@@ -121,7 +148,7 @@ internal static class HostClassifier
     {
         if (
             LoopbackNames.Contains(name)
-            || name.EndsWith(".localhost", StringComparison.Ordinal)
+            || LoopbackDomains.Any(domain => IsDomainOrSubdomain(name, domain))
             || name.StartsWith("(localdb)", StringComparison.Ordinal)
         )
         {

@@ -221,9 +221,16 @@ internal static class DeploymentFindingRefiner
         var path = deferred.SharedPath;
         if (deferred.Connection is { } connection && setting is not null)
         {
-            // The connection string is not in the scanned files, so keep the result from the code alone.
+            // The connection string is not in the scanned files. What the code shows still holds, but not a settings file's default.
             if (setting.RawConnectionString is not { } text)
             {
+                var isAboutDefault =
+                    connection.Driver != nameof(ConnectionDriver.Embedded)
+                    && deferred.Finding.Evidence.Any(step => step.Layer == EvidenceLayer.Config);
+                if (setting.UnknownReason is not null && isAboutDefault)
+                {
+                    return null;
+                }
                 return path is null ? reportedFinding : AddMitigation(reportedFinding, path: "", program);
             }
 

@@ -103,6 +103,13 @@ internal sealed class EffectiveConfiguration
     /// <summary>Returns true if the setting comes from the deployment rather than from a file of the project.</summary>
     public bool IsSetByDeployment(Setting setting) => ReferenceEquals(_variables.GetValueOrDefault(setting.Key), setting);
 
+    /// <summary>Returns true for the address of a development server that production has only from a settings file.</summary>
+    public bool IsDevelopmentDefault(Setting setting) =>
+        setting.Endpoints is [_, ..] endpoints
+        && !IsSetByDeployment(setting)
+        && EnvironmentNames.GetDistanceFromProduction(Environment) <= 0
+        && endpoints.All(endpoint => HostClassifier.IsDevelopmentHost(endpoint.Host));
+
     public Setting? FindVariable(string name) => _variables.GetValueOrDefault(name) ?? _imageVariables.GetValueOrDefault(name);
 
     /// <summary>

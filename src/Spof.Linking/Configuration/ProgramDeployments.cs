@@ -141,7 +141,25 @@ internal static class ProgramDeployments
         }
 
         var setting = program.Configuration.FindAddressSetting(program.Configuration.SelectConfiguredAddress(connection.Address));
+        if (setting is not null && IsReplacedLocalDefault(setting, program))
+        {
+            return SettingFactory.CreateUnknown(
+                setting.Key,
+                "a secret or a vault outside the scanned files sets it",
+                setting.Evidence
+            );
+        }
+
         return setting is not null && IsSettingUnseenByRule(deferred.Finding, setting, program) ? setting : null;
+    }
+
+    /// <summary>Returns true for a default on the developer's machine, in a program with settings that were not read.</summary>
+    private static bool IsReplacedLocalDefault(Setting setting, RunningProgram program)
+    {
+        return !program.Configuration.IsSetByDeployment(setting)
+            && setting.Endpoints is [_, ..] endpoints
+            && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host))
+            && ConfiguredPrograms.HasUnreadSettings(program.Projects[0], program.Projects, program.Configuration);
     }
 
     /// <summary>

@@ -151,7 +151,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
                     phase &= ~UsagePhases.Startup; // Connect succeeds without a connection, so startup does not require the server.
                 }
 
-                endpoints = GetEndpoints(setting, configuration, consumedKeys);
+                endpoints = configuration.IsDevelopmentDefault(setting) ? [] : GetEndpoints(setting, configuration, consumedKeys);
                 var settingEvidence = setting.Evidence.Select(e => e with { Layer = EvidenceLayer.Config });
                 evidenceChain = evidenceChain.AddRange(settingEvidence);
             }
@@ -340,20 +340,13 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     }
 
     /// <summary>
-    /// Returns true if only a settings file names the server, and production may use another one: a Secret that was not read may
-    /// name another store, or the host is named after another environment.
+    /// Returns true if only a settings file names a store, and a Secret that was not read may name another one.
     /// </summary>
-    private bool MayBeReplacedDefault(Setting? setting, LinkedAddress linked, EffectiveConfiguration configuration)
-    {
-        return setting is not null && !configuration.IsSetByDeployment(setting) && linked.Targets.Any(MayBeReplaced);
-
-        bool MayBeReplaced(string id) =>
-            (configuration.HasUnknownSources && graph.FindComponent(id)?.Kind.IsStore() == true)
-            || (
-                new NodeId(id) is { IsHost: true } host
-                && EnvironmentNames.IsHostOfOtherEnvironment(host.Path, configuration.Environment)
-            );
-    }
+    private bool MayBeReplacedDefault(Setting? setting, LinkedAddress linked, EffectiveConfiguration configuration) =>
+        setting is not null
+        && !configuration.IsSetByDeployment(setting)
+        && configuration.HasUnknownSources
+        && linked.Targets.Any(id => graph.FindComponent(id)?.Kind.IsStore() == true);
 
     private static bool HasOnlyLocalDefault(CodeAddress address, ImmutableArray<EndpointAddress> endpoints) =>
         address.Key is not null && endpoints.All(e => SingleHostChecks.IsLocalOrPlaceholder(e.Host));
@@ -471,7 +464,8 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
     {
         if (setting is { Endpoints: [var local, ..] })
         {
-            return $"'{setting.Key}' points to {local.Host}, and this target does not override it";
+            var server = HostClassifier.IsDevelopmentHost(local.Host) ? "a development server" : local.Host;
+            return $"'{setting.Key}' points to {server}, and this target does not override it";
         }
 
         if (setting is not null)

@@ -167,13 +167,16 @@ internal sealed class MissingAddressLinker(TargetGraph graph, AddressLinker link
     }
 
     /// <summary>
-    /// Returns true for a store that is named after a known product that uses it, as <c>keycloak-db</c> is after Keycloak.
+    /// Returns true for a store that is named after another product that uses it, as <c>keycloak-db</c> is after Keycloak.
     /// </summary>
     private bool BelongsToOtherProduct(Component store) =>
         graph.Components.Any(owner =>
-            owner is { Projects.IsEmpty: true, Technology: not null }
+            owner.Projects.IsEmpty
             && !owner.Kind.IsStore()
-            && store.Name.Contains(owner.Technology, StringComparison.OrdinalIgnoreCase)
+            && (
+                owner.Technology is { } product && store.Name.Contains(product, StringComparison.OrdinalIgnoreCase)
+                || EnvironmentNames.ContainsWholeWords(store.Name, owner.Name)
+            )
             && linker.GetClustersOrSelves(graph.GetDependencies(owner.Id).SelectMany(d => d.Targets)).Contains(store.Id)
         );
 

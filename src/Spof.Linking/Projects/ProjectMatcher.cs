@@ -60,6 +60,9 @@ internal sealed class ProjectMatcher
     public DeployedProject? Match(WorkloadDeclaration workload, ContainerDeclaration container) =>
         _matches.GetOrAdd(container, _ => MatchContainer(workload, container, sharedWords: []));
 
+    /// <inheritdoc cref="ProjectIndex.FindByBuild"/>
+    public IEnumerable<CodeProject> FindByBuild(BuildDeclaration build) => _projects.FindByBuild(build);
+
     /// <inheritdoc cref="ProjectIndex.FindByName"/>
     public CodeProject? FindByName(string host, string file) => _projects.FindByName(host, file);
 
@@ -90,6 +93,11 @@ internal sealed class ProjectMatcher
         select _stated.DescribeRedundancy(joins.Key);
 
     private static bool IsCertain(DeployedProject match) => match.Evidence.All(e => !e.IsGuess);
+
+    /// <summary>A function app runs no web program, whatever their names and settings have in common.</summary>
+    private static bool CanRun(WorkloadDeclaration workload, DeployedProject match) =>
+        workload.Cloud is not { IsWorker: true }
+        || match is not { Project.Kind: ProjectKind.Web, Container: { Image: null, Build: null } };
 
     private static bool IsServiceContainer(WorkloadDeclaration workload, ContainerDeclaration container) =>
         ReferenceEquals(WorkloadTraits.FindMainContainer(workload), container)
@@ -163,7 +171,7 @@ internal sealed class ProjectMatcher
         }
 
         var matcher = new ContainerMatcher(workload, container, _projects, _images, sharedWords);
-        var match = matcher.Match();
+        var match = matcher.Match() is { } found && CanRun(workload, found) ? found : null;
         if (stated is not null)
         {
             _isStatedMatchKnown[container] = match?.Project.Path == stated.Project.Path && IsCertain(match);
@@ -218,7 +226,8 @@ internal sealed class ProjectMatcher
             if ((matcher.FindProgram(workload, container) ?? (isRunning ? null : onlyProgram)) is { } project)
             {
                 var basis = isOnlyHost && container.Image is null ? PremiseBasis.Read : PremiseBasis.Guessed;
-                _matches[container] = new(project, container, [workload.At with { Basis = basis }]);
+                var match = new DeployedProject(project, container, [workload.At with { Basis = basis }]);
+                _matches[container] = CanRun(workload, match) ? match : null;
             }
         }
     }
@@ -243,7 +252,11 @@ internal sealed class ProjectMatcher
         {
             var running = GetProjectPaths([target]);
             var vacant = GetVacantWorkloads(target).Where(w => w.Containers.All(c => c.Build is null)).ToList();
-            foreach (var match in matcher.MatchAll(vacant))
+            foreach (
+                var match in matcher
+                    .MatchAll(vacant)
+                    .Where(m => vacant.Exists(w => w.Containers.Contains(m.Container) && CanRun(w, m)))
+            )
             {
                 if (IsExpected(match.Project) && !running.Contains(match.Project.Path) && !deployed.Contains(match.Project.Path))
                 {

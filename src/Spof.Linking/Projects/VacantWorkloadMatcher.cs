@@ -25,7 +25,7 @@ internal sealed class VacantWorkloadMatcher(
     public CodeProject? FindProgram(WorkloadDeclaration workload, ContainerDeclaration container) =>
         programs.Count == 0 || WorkloadTraits.FindStartedAssembly(container) is not null
             ? null
-            : FindBySettings(container) ?? FindLastWebProgram(workload, container);
+            : FindBySettings(container) ?? FindLastProgram(workload, container);
 
     private static string GetName(WorkloadDeclaration workload) => EnvironmentNames.RemoveEnvironmentWords(workload.Name);
 
@@ -59,9 +59,14 @@ internal sealed class VacantWorkloadMatcher(
             program.Configuration.SelectMany(file => file.Settings).Select(s => s.Key).Intersect(keys, keys.Comparer).Count();
     }
 
-    /// <summary>Returns the only web program that is left, if the workload is the only service that can run it.</summary>
-    private CodeProject? FindLastWebProgram(WorkloadDeclaration workload, ContainerDeclaration container)
+    /// <summary>Returns the only program or the only web program that is left, if the workload is the only service that can run it.</summary>
+    private CodeProject? FindLastProgram(WorkloadDeclaration workload, ContainerDeclaration container)
     {
+        if (programs is [var onlyProgram] && GetName(workload) == OnlyDotnetServiceName)
+        {
+            return onlyProgram;
+        }
+
         if (programs.FindAll(p => p.Kind == ProjectKind.Web) is not [var program])
         {
             return null;

@@ -98,6 +98,7 @@ internal static class CloudTargetMerger
         return consumer with
         {
             Workloads = [.. consumer.Workloads.Select(PlaceOnClusters), .. cloud.Workloads],
+            Sources = [.. consumer.Sources, .. cloud.Sources],
             Names = [.. consumer.Names, .. cloud.Names],
             Routes = [.. consumer.Routes, .. cloud.Routes],
             CustomDomains = [.. consumer.CustomDomains, .. cloud.CustomDomains],

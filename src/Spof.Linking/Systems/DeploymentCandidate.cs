@@ -25,7 +25,8 @@ internal sealed class DeploymentCandidate
     /// <param name="target">A target that has at least one workload.</param>
     /// <param name="matcher">Finds the project that runs in each container.</param>
     /// <param name="environment">The name of the environment being analyzed.</param>
-    public DeploymentCandidate(TargetDeclaration target, ProjectMatcher matcher, string environment)
+    /// <param name="jobs">The jobs that deploy.</param>
+    public DeploymentCandidate(TargetDeclaration target, ProjectMatcher matcher, string environment, ProductionJobs jobs)
     {
         var containers = target
             .Workloads.SelectMany(
@@ -78,6 +79,16 @@ internal sealed class DeploymentCandidate
             && EnvironmentNames.GetDistanceFromProduction(tagged) > distance
             && !IsRequestedEnvironment(tagged);
 
+        var values = EnvironmentNames.FindEnvironmentName(target.Variant ?? "", environment);
+        HasValuesOfEnvironment = values is not null && IsRequestedEnvironment(values);
+        HasValuesOfOtherEnvironment = values is not null && !HasValuesOfEnvironment;
+        Evidence = jobs.Classify(target, IsNamedAfterOtherEnvironment || HasValuesOfOtherEnvironment);
+        if (Evidence == JobEvidence.Released && Purpose > FolderPurpose.Tool)
+        {
+            // A job without an environment deploys a sample only to test it.
+            Evidence = JobEvidence.None;
+        }
+
         bool IsRequestedEnvironment(string name) => EnvironmentNames.AreEquivalent(name, environment);
 
         FolderPurpose GetPurposeFromLocation()
@@ -111,6 +122,22 @@ internal sealed class DeploymentCandidate
 
     /// <summary>True if its cloud resources are tagged with the analyzed environment.</summary>
     public bool IsTaggedForEnvironment { get; }
+
+    /// <summary>True if its values file, parameter file or overlay is that of the analyzed environment.</summary>
+    public bool HasValuesOfEnvironment { get; }
+
+    public bool HasValuesOfOtherEnvironment { get; }
+
+    /// <summary>True if any of its names shows the analyzed environment.</summary>
+    public bool IsMarkedAsProduction => IsNamedAfterEnvironment || IsTaggedForEnvironment || HasValuesOfEnvironment;
+
+    public JobEvidence Evidence { get; }
+
+    /// <summary>True if a job deploys it to production, so that it is more than an edition.</summary>
+    public bool IsDeployed => Evidence < JobEvidence.None;
+
+    public bool SharesProgramWith(DeploymentCandidate other) =>
+        Projects.IntersectBy(other.Projects.Select(p => p.Path), p => p.Path).Any();
 
     /// <summary>True if a folder or the variant is named after another environment, such as "test".</summary>
     public bool IsNamedAfterOtherEnvironment => _rank.EnvironmentDistance > 0;
@@ -149,6 +176,12 @@ internal sealed class DeploymentCandidate
         && !IsNamedAfterOtherEnvironment
         && Target.Workloads.Any(w => _serviceNames.Contains(w.Name) && w.Repair != SelfHealingPolicy.None);
 
+    /// <summary>True for a Compose project that runs in Development, or that builds its programs and does not restart them.</summary>
+    public bool MayBeComposeForDevelopers =>
+        Target.Kind.IsSingleHost
+        && !IsComposeForServers
+        && (IsInDevelopment || Target.Workloads.SelectMany(w => w.Containers).Any(c => c.Build is not null));
+
     /// <summary>True if the target runs no known code from the repository and consists mostly of third-party images.</summary>
     public bool IsMostlyOffTheShelf { get; }
 
@@ -158,7 +191,7 @@ internal sealed class DeploymentCandidate
     /// </remarks>
     public bool IsPreferredOver(DeploymentCandidate other)
     {
-        if (other.Target.IsStartedByPipeline && !(IsLocal && Target.IsStartedByPipeline))
+        if (other.IsDeployed && !(IsLocal && IsDeployed && other.IsLocal))
         {
             return false;
         }
@@ -211,18 +244,17 @@ internal sealed class DeploymentCandidate
     /// Formats such as Terraform may only create the machine that runs Compose, so they count only if the services are marked as
     /// Development.
     /// </summary>
-    public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps)
+    public string? FindUnreadProductionFormat(IEnumerable<Gap> gaps, ProductionJobs jobs)
     {
-        var isGuessed =
-            Target.SelectionBasis == PremiseBasis.Guessed
-            && !(
-                Target.IsNamedByPipeline || PrimaryDeployments.IsInUse(this) || IsNamedAfterEnvironment || IsTaggedForEnvironment
-            );
-        if (
-            isGuessed
-            && (!Target.IsCloud || HasProductionProjects)
-            && gaps.FirstOrDefault(g => g.IsDeployedByPipeline) is { } unread
-        )
+        if (IsDeployed)
+        {
+            return null;
+        }
+
+        var isGuessed = Target.SelectionBasis == PremiseBasis.Guessed && !IsNamedAfterEnvironment && !IsTaggedForEnvironment;
+        var unread = gaps.Where(g => g is { Deploys: not null, Subject: not GapSubject.Rendering })
+            .FirstOrDefault(jobs.MayDeploy);
+        if (isGuessed && (!Target.IsCloud || HasProductionProjects) && unread is not null)
         {
             return unread.Deploys;
         }
@@ -258,12 +290,10 @@ internal sealed class DeploymentCandidate
 
     /// <summary>
     /// Returns true if this target runs every program of a cloud target with the same instance count, so that analyzing both
-    /// would duplicate findings. A cloud target that <c>azure.yaml</c> deploys is in use and is never treated as a duplicate.
+    /// would duplicate findings.
     /// </summary>
     private bool HasAllProgramsOf(DeploymentCandidate cloud) =>
-        cloud._instances.Count > 0
-        && cloud._instances.IsSubsetOf(_instances)
-        && cloud.Target.Workloads.All(w => w.Cloud?.AzdServiceName is null);
+        cloud._instances.Count > 0 && cloud._instances.IsSubsetOf(_instances);
 
     private bool HasMostServicesOf(DeploymentCandidate other)
     {

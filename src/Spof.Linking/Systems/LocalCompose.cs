@@ -20,20 +20,26 @@ internal static class LocalCompose
     ];
 
     /// <summary>
-    /// Returns true for a project with an emulator. If something else releases the system, also returns true for a project of
+    /// Returns true for a project with an emulator, or whose programs a job starts on another platform. If something else releases the system, also returns true for a project of
     /// another environment, or one that runs its programs in Development. So is a project without restart policies that builds
     /// its programs or is stored among the tools.
     /// </summary>
     /// <param name="deployment">The deployment to classify.</param>
-    /// <param name="gaps">The gaps, which include the releasing pipelines and the deployment files that were not read.</param>
-    public static bool IsForDevelopersOnly(DeploymentCandidate deployment, IEnumerable<Gap> gaps)
+    /// <param name="gaps">The gaps, which include the deployment files that were not read.</param>
+    /// <param name="jobs">The jobs that deploy.</param>
+    public static bool IsForDevelopersOnly(DeploymentCandidate deployment, IEnumerable<Gap> gaps, ProductionJobs jobs)
     {
-        if (!deployment.Target.Kind.IsSingleHost || deployment.IsNamedAfterEnvironment || deployment.Target.IsStartedByPipeline)
+        if (!deployment.Target.Kind.IsSingleHost || deployment.IsNamedAfterEnvironment || deployment.IsDeployed)
         {
             return false;
         }
 
-        var isReleasedElsewhere = gaps.Any(IsSignOfRelease);
+        if (jobs.HasPlatform && deployment.HasProductionProjects)
+        {
+            return true;
+        }
+
+        var isReleasedElsewhere = jobs.HasRelease || gaps.Any(IsUnreadDeployment);
         if (isReleasedElsewhere && deployment.IsNamedAfterOtherEnvironment)
         {
             return true;
@@ -57,9 +63,8 @@ internal static class LocalCompose
         return isReleasedElsewhere && (deployment.IsDevelopmentCompose || isUnsupervised);
     }
 
-    private static bool IsSignOfRelease(Gap gap) =>
-        (gap.Subject == GapSubject.Release || gap.Deploys is not null)
-        && NonProductFolders.GetPurpose(gap.At.Path + "/") is FolderPurpose.Product or FolderPurpose.Tool;
+    private static bool IsUnreadDeployment(Gap gap) =>
+        gap.Deploys is not null && NonProductFolders.GetPurpose(gap.At.Path + "/") is FolderPurpose.Product or FolderPurpose.Tool;
 
     private static bool IsKnownProduct(ContainerDeclaration container) =>
         container is { Build: null, Image: { } image } && ProductImages.FindProductByImage(image) is not null;

@@ -19,16 +19,21 @@ internal static class PrimaryDeployments
         var selected = new List<DeploymentCandidate>();
         var deployedPaths = new HashSet<string>(StringComparer.Ordinal);
         var bestFirst = candidates
-            .OrderByDescending(IsInUse)
+            .OrderBy(c => c.IsDeployed ? c.Evidence : JobEvidence.None)
             .ThenByDescending(c => c.IsNamedAfterEnvironment || c.IsTaggedForEnvironment)
             .ThenBy(c => c.IsNamedAfterOtherEnvironment)
             .ThenByDescending(c => c.Projects.Length)
             // Of equal editions, the least redundant is analyzed, so that adding an edition cannot clear a finding.
             .ThenByDescending(c => c.SingleInstanceProgramCount)
             .ThenBy(c => c.Target.Id, StringComparer.Ordinal);
-        foreach (var candidate in bestFirst.Where(c => c.Projects.Any(p => IsInUse(c) || !deployedPaths.Contains(p.Path))))
+        foreach (var candidate in bestFirst.Where(c => c.Projects.Any(p => c.IsDeployed || !deployedPaths.Contains(p.Path))))
         {
-            if (IsInUse(candidate) || !selected.Exists(other => editions.AreAlternatives(other, candidate)))
+            if (selected.Exists(other => IsRepeatedBy(other, candidate)))
+            {
+                continue;
+            }
+
+            if (candidate.IsDeployed || !selected.Exists(other => editions.AreAlternatives(other, candidate)))
             {
                 selected.Add(candidate);
             }
@@ -42,12 +47,12 @@ internal static class PrimaryDeployments
         // A cluster or a cloud deployment without a program may run the front end or the stores of the system.
         bool MayBelongToSystem(DeploymentCandidate candidate)
         {
-            if (areAllDeployed && !IsInUse(candidate) && IsDetachedDemo(candidate, selected))
+            if (areAllDeployed && !candidate.IsDeployed && IsDetachedDemo(candidate, selected))
             {
                 return false;
             }
 
-            if (!candidate.IsLocal || candidate.Target.IsStartedByPipeline)
+            if (!candidate.IsLocal || candidate.IsDeployed)
             {
                 return true;
             }
@@ -88,9 +93,14 @@ internal static class PrimaryDeployments
             ) && !ownNames.Intersect(addressedNames).Any();
     }
 
-    private static bool IsExposed(DeploymentCandidate candidate) => !candidate.Target.Exposures.IsEmpty;
+    /// <summary>
+    /// Returns true if a candidate runs a program of a deployed one with weaker evidence, or from the same files, as a second
+    /// cluster does.
+    /// </summary>
+    private static bool IsRepeatedBy(DeploymentCandidate deployed, DeploymentCandidate candidate) =>
+        deployed.IsDeployed
+        && deployed.SharesProgramWith(candidate)
+        && (deployed.Evidence < candidate.Evidence || deployed.Target.Sources.ToHashSet().SetEquals(candidate.Target.Sources));
 
-    /// <summary>Returns true if a pipeline or <c>azure.yaml</c> deploys it, so that it is more than an edition.</summary>
-    public static bool IsInUse(DeploymentCandidate candidate) =>
-        candidate.Target.IsStartedByPipeline || candidate.Target.Workloads.Any(w => w.Cloud?.AzdServiceName is not null);
+    private static bool IsExposed(DeploymentCandidate candidate) => !candidate.Target.Exposures.IsEmpty;
 }

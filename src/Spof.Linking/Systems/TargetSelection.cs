@@ -1,8 +1,8 @@
 namespace Spof.Linking;
 
 /// <summary>
-/// Selects the targets and programs to analyze. For each system, picks the deployment that runs its services and is closest to
-/// production.
+/// Selects the targets and programs to analyze. What a production job applies is production. For the programs that no job
+/// deploys, names select the deployment that is closest to production.
 /// </summary>
 internal sealed class TargetSelection
 {
@@ -12,6 +12,9 @@ internal sealed class TargetSelection
     private readonly FolderPurpose _analyzedPurpose;
     private readonly HashSet<string> _runningProjectPaths;
     private readonly HashSet<string> _analyzedFolders;
+
+    /// <summary>The files with gaps that production is known not to use, because jobs deploy all programs from other files.</summary>
+    private readonly HashSet<string> _unusedPaths;
     private readonly Func<TargetDeclaration, DeploymentCandidate> _describe;
 
     public TargetSelection(
@@ -22,7 +25,8 @@ internal sealed class TargetSelection
         LinkOptions options
     )
     {
-        _describe = target => new(target, matcher, environment);
+        Jobs = new ProductionJobs(manifests.Jobs);
+        _describe = target => new(target, matcher, environment, Jobs);
         Stated = new StatedTargets(manifests.Targets, options);
         DeploymentCandidate[] deployments =
         [
@@ -40,12 +44,12 @@ internal sealed class TargetSelection
         DeveloperTargetIds =
         [
             .. deployments
-                .Where(f => !keepsLocalCompose && LocalCompose.IsForDevelopersOnly(f, manifests.Gaps))
+                .Where(f => !keepsLocalCompose && LocalCompose.IsForDevelopersOnly(f, manifests.Gaps, Jobs))
                 .Select(f => f.Target.Id),
         ];
         var candidates = deployments
             .Where(f => f.Target is { OtherEnvironment: null, IsVariant: false } && !IsSupportOnly(f, projects))
-            .Where(f => !DeveloperTargetIds.Contains(f.Target.Id))
+            .Where(f => !DeveloperTargetIds.Contains(f.Target.Id) && (f.Evidence != JobEvidence.Tests || f.IsMarkedAsProduction))
             .ToArray();
         _analyzedPurpose = projects
             .Select(p => NonProductFolders.GetPurpose(p.Path))
@@ -62,6 +66,7 @@ internal sealed class TargetSelection
             : SelectClosestToProduction([
                 .. candidates.Where(f =>
                     f.Purpose <= _analyzedPurpose
+                    || f is { Evidence: JobEvidence.Production, HasProductionProjects: true }
                     || (f is { Purpose: FolderPurpose.Example, HasProductionProjects: true } && !hasUnreadDeployment)
                 ),
             ]);
@@ -123,6 +128,16 @@ internal sealed class TargetSelection
                 .Concat(NonProductionPrograms[options.AnalyzedTarget ?? ""])
                 .SelectMany(references.GetProjectAndReferences),
         ];
+        _unusedPaths =
+            analyzed.Any(f => f.IsDeployed) && !analyzed.Any(f => f.IsLocal) && !UndeployedPrograms.Any(matcher.IsExpected)
+                ?
+                [
+                    .. manifests
+                        .Gaps.Select(g => g.At.Path)
+                        .Except(analyzed.SelectMany(f => f.Target.Sources))
+                        .Where(path => !Jobs.MayUse(path)),
+                ]
+                : [];
         _runningProjectPaths = [.. running.Select(p => p.Path)];
         _analyzedFolders =
         [
@@ -136,6 +151,8 @@ internal sealed class TargetSelection
     public ImmutableArray<DeploymentCandidate> AnalyzedDeployments { get; }
 
     public StatedTargets Stated { get; }
+
+    public ProductionJobs Jobs { get; }
 
     /// <summary>The deployments and variants that are not analyzed, but may run the same programs.</summary>
     public ImmutableArray<TargetDeclaration> OtherEditions { get; }
@@ -159,56 +176,35 @@ internal sealed class TargetSelection
         project.Kind != ProjectKind.Tool
         && (NonProductFolders.GetPurpose(project.Path) <= _analyzedPurpose || _runningProjectPaths.Contains(project.Path));
 
-    /// <summary>Returns the deployments that may be production, the analyzed ones first; null if there is no doubt.</summary>
-    /// <param name="hasProduction">True if an analyzed deployment is taken for production.</param>
+    /// <inheritdoc cref="ProductionQuestion.FindCandidates"/>
     public ImmutableArray<ProductionCandidate>? FindProductionCandidates(bool hasProduction)
     {
-        var others = OtherEditions
-            .Where(t => !t.Kind.RunsLocally || AnalyzedDeployments.All(f => f.IsLocal) || IsComposeForServers(t))
-            .ToList();
-        var isConfirmed = AnalyzedDeployments.All(f =>
-            f.IsNamedAfterEnvironment
-            || f.IsTaggedForEnvironment
-            || PrimaryDeployments.IsInUse(f)
-            || f.Target.SelectionBasis == PremiseBasis.Confirmed
-        );
-        var hasNoAlternative =
-            others.Count == 0 && AnalyzedDeployments is [] or [{ IsLocal: false, IsNamedAfterOtherEnvironment: false }];
-        if (Stated.IsSpecified || hasNoAlternative || (isConfirmed && hasProduction))
-        {
-            return null;
-        }
-
-        var isDeployedByTool = AnalyzedDeployments.Any(f => f.Target.SelectionBasis == PremiseBasis.Read);
-        return
-        [
-            .. AnalyzedDeployments.Select(f => CreateCandidate(f.Target, f.IsNamedAfterOtherEnvironment)),
-            .. others.Select(t => CreateCandidate(t, IsUnlikely(_describe(t)))),
-        ];
-
-        bool IsComposeForServers(TargetDeclaration target) =>
-            !DeveloperTargetIds.Contains(target.Id) && _describe(target).IsComposeForServers;
-
-        bool IsUnlikely(DeploymentCandidate other) =>
-            other.IsNamedAfterOtherEnvironment
-            || other.Target is { IsVariant: true, Kind.IsApplicationModel: true }
-            || other.Purpose > _analyzedPurpose
-            || (AnalyzedDeployments.All(HasProductionValues) && !HasProductionValues(other))
-            || (isDeployedByTool && other.Target.SelectionBasis == PremiseBasis.Guessed);
-
-        static bool HasProductionValues(DeploymentCandidate deployment) =>
-            EnvironmentNames.GetDistanceFromProduction(deployment.Target.Variant ?? "") == 0;
-
-        static ProductionCandidate CreateCandidate(TargetDeclaration target, bool isUnlikely) =>
-            new(target.Id, StatedTargets.GetPortableName(target), target.Workloads[0].At.At, isUnlikely);
+        var editions = OtherEditions
+            .Where(t => !DeveloperTargetIds.Contains(t.Id))
+            .Select(_describe)
+            .Where(f => !f.IsLocal || f.IsComposeForServers || AnalyzedDeployments.All(analyzed => analyzed.IsLocal));
+        return Stated.IsSpecified
+            ? null
+            : new ProductionQuestion(AnalyzedDeployments, [.. editions], _analyzedPurpose).FindCandidates(
+                hasProduction,
+                Jobs.HasPlatform
+            );
     }
 
-    /// <summary>Downgrades a gap in a test or sample to a note, because it does not affect the analyzed system.</summary>
+    /// <summary>Downgrades a gap in a test, a sample or an unused file to a note, because it does not affect the analyzed system.</summary>
     public Gap DowngradeIfOutOfScope(Gap gap)
     {
         if (gap.Kind == GapKind.Note)
         {
             return gap;
+        }
+
+        var isBrokenFile =
+            gap is { IsError: true, IsMissingInput: false, IsInternalError: false, IsOverLimit: false }
+            && (gap.Deploys is not null || Path.GetExtension(gap.At.Path) is ".yaml" or ".yml");
+        if (isBrokenFile && _unusedPaths.Contains(gap.At.Path))
+        {
+            return gap with { Kind = GapKind.Note, Deploys = null };
         }
 
         var path = gap.At.Path + "/";

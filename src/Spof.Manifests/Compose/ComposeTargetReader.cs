@@ -39,7 +39,7 @@ internal sealed class ComposeTargetReader(
             Id = _context.TargetId,
             Kind = TargetKind.Compose,
             Name = project,
-            IsStartedByPipeline = startCommands.Count > 0,
+            Sources = [group.Files[^1]],
             Workloads = [.. services.Select(CreateWorkload)],
             Names = names,
             Routes = [.. routes.SelectMany(r => r.Proxy.Routes)],

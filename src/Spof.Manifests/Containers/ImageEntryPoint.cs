@@ -58,7 +58,18 @@ internal sealed record ImageEntryPoint(
             words = words.AddRange(command.Words);
         }
         var assembly = FindEntryAssembly(words, projects.UsesDotnet || HasDotnetBaseImage(dockerfile, stage));
-        return new ImageEntryPoint(assembly, projects.Files, words, startCommand.At);
+        return new ImageEntryPoint(ResolveLink(assembly, dockerfile, stage), projects.Files, words, startCommand.At);
+    }
+
+    /// <summary>Returns the assembly that the image links to the started name, or else that name.</summary>
+    private static string? ResolveLink(string? assembly, Dockerfile dockerfile, DockerfileStage stage)
+    {
+        var targets =
+            from run in dockerfile.GetStageAndAncestors(stage).SelectMany(ancestor => ancestor.RunInstructions)
+            let operands = run.Words.SkipWhile(word => word != "ln").Skip(1).Where(word => !word.StartsWith('-')).Take(2).ToList()
+            where operands.Count == 2 && GetFileName(operands[1]) == assembly + ".dll"
+            select GetLiteralNameOrNull(Path.GetFileNameWithoutExtension(operands[0]));
+        return targets.FirstOrDefault() ?? assembly;
     }
 
     /// <summary>

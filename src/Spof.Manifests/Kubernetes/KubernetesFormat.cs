@@ -43,6 +43,18 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         var leftovers = new LeftoverSelection(scanContext, applied);
         var deployments = deploymentFinder.FindAndRenderAll(manifestFiles);
         scanContext.Sources?.ChartsAndOverlays = deployments;
+        scanContext.Jobs.AddRange(
+            deployments
+                .Where(d =>
+                    d
+                        is {
+                            Origin: DeploymentOrigin.Controller,
+                            Workloads.Count: > 0,
+                            Purpose: FolderPurpose.Product or FolderPurpose.Tool
+                        }
+                )
+                .Select(d => d.ToJob(scanContext.Environment))
+        );
         var rendered = deployments.ToLookup(d => d.Origin == DeploymentOrigin.User ? "" : GetSourceGroup(d.Root.At.Path));
         var plainFilesByIsUnused = manifestFiles
             .Where(f => !deploymentFinder.UsedPaths.Contains(f.Path))
@@ -191,7 +203,17 @@ internal sealed class KubernetesFormat(IReadOnlyList<IProxyConfigParser> proxies
         }
         if (target is not (null or { Workloads: [], Names: [], Routes: [] }))
         {
-            scanContext.AddTarget(target with { Gaps = content.IsVariant ? [.. gaps] : [] });
+            var workloadFiles = content
+                .Files.Select(f => f.Path)
+                .Intersect(target.Workloads.SelectMany(w => w.Variants.Prepend(w.At)).Select(e => e.At.Path));
+            var sources = content.Rendered.Where(d => d.Workloads.Count > 0).SelectMany(d => d.Sources).Concat(workloadFiles);
+            scanContext.AddTarget(
+                target with
+                {
+                    Gaps = content.IsVariant ? [.. gaps] : [],
+                    Sources = [.. sources.Union(gaps.Where(g => g.IsError).Select(g => g.At.Path))],
+                }
+            );
         }
     }
 

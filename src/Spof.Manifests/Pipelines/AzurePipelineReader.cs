@@ -50,9 +50,8 @@ internal sealed partial class AzurePipelineReader(PipelineRun run, ManifestFile 
             return;
         }
 
-        var scope = RootVariables.Aggregate(new PipelineScope(new(pipeline.Path)), (s, name) =>
-            s.SetVariable(name, PipelineTokens.Root)
-        );
+        var job = new PipelineJob(pipeline.Path) { IsForPullRequests = PullRequestTriggers.IsAzurePipelineForPullRequests(root) };
+        var scope = RootVariables.Aggregate(new PipelineScope(job), (s, name) => s.SetVariable(name, PipelineTokens.Root));
         var choice = (root["parameters"]?.Items ?? []).FirstOrDefault(parameter =>
             parameter["values"] is { } values
             && PipelineRun.IsEnvironmentChoice(parameter["name"]?.Text ?? "", values.Items.Select(value => value.Text))
@@ -170,6 +169,11 @@ internal sealed partial class AzurePipelineReader(PipelineRun run, ManifestFile 
             return;
         }
 
+        if ((item["stage"] ?? item["job"] ?? item["deployment"]) is not null && PullRequestTriggers.IsJobForPullRequests(item))
+        {
+            scope = scope with { Job = scope.Job with { IsForPullRequests = true } };
+        }
+
         if (item["template"] is not null)
         {
             ReadTemplate(item, scope);
@@ -224,6 +228,10 @@ internal sealed partial class AzurePipelineReader(PipelineRun run, ManifestFile 
         if (step["task"] is { Text: { } task } node)
         {
             ReadTask(AddTask(node, task.Split('@')[0], step["inputs"], scope), step["inputs"], scope);
+        }
+        else if (step["publish"] is { } published)
+        {
+            AddTask(published, "PublishPipelineArtifact", step, scope);
         }
         else if (Array.Find(ScriptKeys, key => step[key] is not null) is { } key)
         {

@@ -45,7 +45,8 @@ internal sealed class GenericPipelineReader(PipelineRun run)
             }
 
             var isJob = (value["script"] ?? value["steps"] ?? value["cmds"]) is not null;
-            ReadNode(value, isJob ? scope with { Job = scope.Job with { Name = key } } : scope);
+            var job = scope.Job with { Name = key, IsForPullRequests = PullRequestTriggers.IsJobForPullRequests(value) };
+            ReadNode(value, isJob ? scope with { Job = job } : scope);
         }
 
         foreach (var item in node.Items)

@@ -20,7 +20,8 @@ internal sealed class GitHubWorkflowReader(PipelineRun run)
             return;
         }
 
-        var scope = new PipelineScope(new(file.Path)).SetVariable("GITHUB_WORKSPACE", PipelineTokens.Root);
+        var job = new PipelineJob(file.Path) { IsForPullRequests = PullRequestTriggers.IsWorkflowForPullRequests(root["on"]) };
+        var scope = new PipelineScope(job).SetVariable("GITHUB_WORKSPACE", PipelineTokens.Root);
         foreach (var inputs in ListManualInputs(root.Find("on", "workflow_dispatch", "inputs")))
         {
             ReadWorkflow(root, new(scope, inputs));
@@ -76,7 +77,13 @@ internal sealed class GitHubWorkflowReader(PipelineRun run)
         frame = frame.SetVariables(job["env"]);
         var environment = frame.Expand(job.Find("environment", "name") ?? job["environment"]);
         var caller = frame.Scope.Job;
-        var identity = caller with { Stage = caller.Name, Name = name, Environment = environment ?? caller.Environment };
+        var identity = caller with
+        {
+            Stage = caller.Name,
+            Name = name,
+            Environment = environment ?? caller.Environment,
+            IsForPullRequests = caller.IsForPullRequests || PullRequestTriggers.IsJobForPullRequests(job),
+        };
         frame = frame with { Scope = frame.Scope with { Job = identity } };
         if (job["uses"] is { Text: { } uses })
         {

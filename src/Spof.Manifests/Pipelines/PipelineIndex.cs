@@ -40,8 +40,12 @@ internal sealed class PipelineIndex(ManifestScanContext scanContext)
     /// </summary>
     public IReadOnlyList<PipelineStep> Steps => field ??= ReadSteps();
 
+    /// <summary>Gets the copies that the steps make of the scanned files.</summary>
+    public FileCopies Copies => field ??= new(Steps, _paths);
+
     /// <summary>Returns the scanned file or folder that a step means by a path; null if there is none or several.</summary>
-    public string? FindPath(PipelineStep step, string path) => _paths.Find(step.WorkingFolder, path);
+    public string? FindPath(PipelineStep step, string path) =>
+        Copies.FindInArtifact(step, path).FirstOrDefault(_paths.Exists) ?? _paths.Find(step.WorkingFolder, path);
 
     /// <inheritdoc cref="PipelinePaths.Find"/>
     public string? FindPath(string folder, string path) => _paths.Find(folder, path);

@@ -33,7 +33,7 @@ internal sealed class PipelinePaths(ScannedFiles files)
     public string? Find(string folder, string path)
     {
         var combined = files.MatchCase(Combine(folder, path));
-        if (combined.Length == 0 || files.Contains(combined) || files.GetPathsInFolder(combined).Any())
+        if (combined.Length == 0 || Exists(combined))
         {
             return combined;
         }
@@ -48,6 +48,9 @@ internal sealed class PipelinePaths(ScannedFiles files)
 
         return candidates is [var only] ? only : null;
     }
+
+    /// <summary>Returns true for a scanned file, or a folder with scanned files other than the root.</summary>
+    public bool Exists(string path) => path.Length > 0 && (files.Contains(path) || files.GetPathsInFolder(path).Any());
 
     private static IEnumerable<string> GetFolderAndAncestors(string folder) => RepositoryPath.GetAncestorFolders(folder + "/");
 }

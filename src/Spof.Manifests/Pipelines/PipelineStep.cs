@@ -17,9 +17,15 @@ internal sealed record PipelineJob(string Pipeline)
     /// <summary>Gets whether this is a script or Makefile that no pipeline calls. Its arguments are unknown.</summary>
     public bool IsManual { get; init; }
 
-    /// <summary>Returns the environment name, such as "prod", in the most specific name of the job that has one.</summary>
+    /// <summary>Gets whether only pull requests start the job.</summary>
+    public bool IsForPullRequests { get; init; }
+
+    /// <summary>
+    /// Returns the environment name, such as "prod", in the most specific name of the job that has one. A job for pull requests
+    /// deploys to "test" unless it declares another environment.
+    /// </summary>
     public string? FindEnvironmentName(string requestedEnvironment) =>
-        new[] { Environment, Name, Stage, Pipeline }
+        (IsForPullRequests ? [Environment, "test"] : new[] { Environment, Name, Stage, Pipeline })
             .OfType<string>()
             .Select(name => PipelineTokens.Replace(name, "-").Replace(' ', '-'))
             .Select(name => EnvironmentNames.FindEnvironmentName(name, requestedEnvironment))

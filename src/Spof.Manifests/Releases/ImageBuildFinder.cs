@@ -112,13 +112,27 @@ internal sealed partial class ImageBuildFinder(ManifestScanContext scanContext)
         [
             request.Dockerfile is null ? null : PipelinePaths.Combine(request.Folder, name),
             PipelinePaths.Combine(context, name),
-            scanContext.Pipelines.FindPath(request.Dockerfile is null ? context : request.Folder, name),
+            FindElsewhere(request.Dockerfile is null ? context : request.Folder, name),
         ];
 
         // An unknown context must not be taken for the root, which may have a Dockerfile of its own.
         var isUnknown =
             request.Dockerfile is null && scanContext.Pipelines.FindPath(request.Folder, request.Context ?? ".") is null;
         return isUnknown ? null : candidates.FirstOrDefault(path => path is not null && scanContext.Files.Contains(path));
+    }
+
+    /// <summary>Finds a Dockerfile by the end of its path. Its folder must match too, because many have the same name.</summary>
+    private string? FindElsewhere(string folder, string path)
+    {
+        var parent = RepositoryPath.GetFileName(RepositoryPath.GetFolder(path.Replace('\\', '/')));
+        var found = scanContext.Pipelines.FindPath(folder, path);
+        var foundParent = RepositoryPath.GetFileName(RepositoryPath.GetFolder(found ?? ""));
+        var isOther =
+            parent.Any(char.IsLetter)
+            && PipelineTokens.IsKnown(parent)
+            && foundParent.Length > 0
+            && !parent.Equals(foundParent, StringComparison.OrdinalIgnoreCase);
+        return isOther ? null : found;
     }
 
     /// <summary>Reads a Dockerfile whose context is unknown, with the nearest folder in which its projects exist.</summary>

@@ -31,6 +31,7 @@ internal sealed record ImageBuildRequest(SourcePosition At, string Folder, strin
     private static readonly string[] DockerfileInputs =
     [
         "dockerfile",
+        "dockerfiles",
         "dockerfilepath",
         "dockerfilename",
         "containerfile",

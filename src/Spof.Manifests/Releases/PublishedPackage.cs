@@ -16,6 +16,15 @@ internal sealed record PublishedPackage(string Project, PipelineStep Step, strin
     /// <summary>Gets the names of its folders, archives and artifacts.</summary>
     public HashSet<string> Names { get; } = new(SplitPath(Output), StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Gets how App Service runs the package as a WebJob, which its output folder selects; null for any other package.</summary>
+    public WorkloadRole? WebJobRole =>
+        Output.ToUpperInvariant().Split('/') switch
+        {
+            [.., "APP_DATA", "JOBS", "CONTINUOUS", _] => WorkloadRole.Service,
+            [.., "APP_DATA", "JOBS", "TRIGGERED", _] => WorkloadRole.ScheduledJob,
+            _ => null,
+        };
+
     public static List<PublishedPackage> FindAll(ManifestScanContext scanContext)
     {
         var packages = new List<PublishedPackage>();

@@ -1,6 +1,8 @@
 using System.IO.Enumeration;
+using Spof.Manifests.Containers;
 using Spof.Manifests.Pipelines;
 using Spof.Manifests.Scanning;
+using Spof.Shared;
 
 namespace Spof.Manifests.Releases;
 
@@ -9,6 +11,8 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
 {
     private const int MaxReleases = 500;
 
+    private readonly Dictionary<ReleaseKey, BuildDeclaration?> _builds = [];
+
     private ILookup<string, string> ProjectsByName =>
         field ??= scanContext
             .Files.Paths.Where(PublishedPackage.IsProjectFile)
@@ -16,17 +20,15 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
 
     public void LinkReleases()
     {
-        var releases = scanContext
-            .Pipelines.Steps.Select(Release.FromStep)
-            .OfType<Release>()
-            .DistinctBy(release => (release.Step.Job.Pipeline, release.Step.At, release.Host, release.Package, release.Image))
-            .Take(MaxReleases);
+        var releases = scanContext.Pipelines.Steps.Select(Release.FromStep).OfType<Release>().DistinctBy(GetKey);
         var builds = (
             from release in releases
-            let build = release.Image is { } image ? FindImageBuild(image) : FindPackageBuild(release)
-            where build is not null
-            select (Names: FindHostNames(release.Host), Build: build)
+            let build = FindBuild(release)
+            let webJobs = FindWebJobs(release)
+            where build is not null || webJobs.Count > 0
+            select new HostContent(FindHostNames(release.Host), build, webJobs)
         ).ToList();
+
         // Each program may have a template of its own, so the hosts of all templates are counted.
         var hasOneCloudHost =
             scanContext
@@ -41,31 +43,84 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
         }
     }
 
-    private static TargetDeclaration Link(
-        TargetDeclaration target,
-        List<(string[] Names, BuildDeclaration Build)> releases,
-        bool hasOneCloudHost
-    )
+    /// <summary>Returns the program that a release deploys; null if it is unknown.</summary>
+    public BuildDeclaration? FindBuild(Release release) =>
+        _builds.Count >= MaxReleases
+            ? _builds.GetValueOrDefault(GetKey(release))
+            : _builds.GetOrAdd(GetKey(release), _ =>
+                release.Image is { } image ? FindImageBuild(image) : FindPackageBuild(release)
+            );
+
+    private static ReleaseKey GetKey(Release release) =>
+        new(release.Step.Job.Pipeline, release.Step.At, release.Host, release.Package, release.Image);
+
+    private static TargetDeclaration Link(TargetDeclaration target, List<HostContent> releases, bool hasOneCloudHost)
     {
         var hosts = target.Workloads.Where(CanReceiveRelease).ToList();
-        var buildsByHost = releases
+        var contentsByHost = releases
             .SelectMany(
                 release => release.Names.SelectMany(name => FindHosts(name, hosts)),
-                (release, host) => (host.Id, release.Build)
+                (release, host) => (host.Id, release)
             )
-            .ToLookup(pair => pair.Id, pair => pair.Build);
-        var isOnlyHost = hasOneCloudHost && target.IsCloud && hosts.Count == 1 && buildsByHost.Count == 0;
+            .ToLookup(pair => pair.Id, pair => pair.release);
+        var isOnlyHost = hasOneCloudHost && target.IsCloud && hosts.Count == 1 && contentsByHost.Count == 0;
         var unnamed = releases
             .Where(release => isOnlyHost && release.Names.Contains("*"))
-            .Select(release => release.Build with { At = release.Build.At.MarkAsGuess() });
+            .Select(release =>
+                release with
+                {
+                    Build = release.Build is { } build ? build with { At = build.At.MarkAsGuess() } : null,
+                }
+            );
         return target with
         {
             Workloads =
             [
-                .. target.Workloads.Select(w => WithBuild(w, isOnlyHost && w.Id == hosts[0].Id ? unnamed : buildsByHost[w.Id])),
+                .. target.Workloads.SelectMany(w =>
+                    Fill(w, [.. isOnlyHost && w.Id == hosts[0].Id ? unnamed : contentsByHost[w.Id]])
+                ),
             ],
         };
     }
+
+    /// <summary>Returns a host with its program, followed by a workload for each WebJob, which runs on the same instances.</summary>
+    private static IEnumerable<WorkloadDeclaration> Fill(WorkloadDeclaration host, List<HostContent> contents)
+    {
+        var webJobs = contents
+            .SelectMany(content => content.WebJobs)
+            .Where(_ => host.Cloud is not null)
+            .DistinctBy(job => job.Project);
+        return webJobs
+            .Select(job =>
+                WithBuild(CreateWebJob(host, job), [PublishedPackage.CreateBuild([job.Project], job.Step.At, "publishes")])
+            )
+            .Prepend(WithBuild(host, contents.Select(content => content.Build).OfType<BuildDeclaration>()));
+    }
+
+    private static WorkloadDeclaration CreateWebJob(WorkloadDeclaration site, PublishedPackage job) =>
+        site with
+        {
+            Id = $"{site.Id}/{RepositoryPath.GetFileName(job.Output)}",
+            Name = RepositoryPath.GetFileName(job.Output),
+            DisplayName = null,
+            Role = job.WebJobRole!.Value,
+            Cloud = site.Cloud! with { IsWorker = true },
+            Containers = [site.Containers[0] with { Ports = [], Probes = [] }],
+            FailedChecks = [],
+            Defects = [],
+        };
+
+    private List<PublishedPackage> FindWebJobs(Release release) =>
+        release.Package is { } path && packages.Exists(package => package.WebJobRole is not null)
+            ?
+            [
+                .. packages.Where(package =>
+                    package.WebJobRole is not null
+                    && package.Step.Job.Pipeline == release.Step.Job.Pipeline
+                    && PublishedPackage.SplitPath(path).TakeLast(1).Any(package.Names.Contains)
+                ),
+            ]
+            : [];
 
     private static bool CanReceiveRelease(WorkloadDeclaration workload) =>
         workload is { Cloud: null or { IsVirtualMachine: false }, Containers: [{ Build: null, IsInitContainer: false }, ..] };
@@ -130,7 +185,7 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
         var step = release.Step;
         var names = PublishedPackage.SplitPath(release.Package!).ToList();
         var project = names.Select(name => FindOnly(ProjectsByName[name])).LastOrDefault(found => found is not null)
-            ?? FindPublishedProject(step, names)
+            ?? FindPublishedProject(step, names, needsSharedName: FindWebJobs(release).Count > 0)
             ?? FindOnly(PublishedPackage.FindProjectFiles(step, release.Package!, scanContext));
         return project is null ? null : PublishedPackage.CreateBuild([project], step.At, "deploys");
     }
@@ -138,7 +193,7 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
     /// <summary>
     /// Returns the project whose package shares the most names with a path, or with the artifact that the job downloads.
     /// </summary>
-    private string? FindPublishedProject(PipelineStep step, List<string> names)
+    private string? FindPublishedProject(PipelineStep step, List<string> names, bool needsSharedName)
     {
         var downloads = scanContext
             .Pipelines.Steps.TakeWhile(earlier => !ReferenceEquals(earlier, step))
@@ -147,7 +202,8 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
             );
         var artifact = downloads.LastOrDefault()?.FindInput("name", "artifact", "artifactName") ?? "";
         var best = packages
-            .Where(package => package.Step.Job.Pipeline == step.Job.Pipeline)
+            .Where(package => package.Step.Job.Pipeline == step.Job.Pipeline && package.WebJobRole is null)
+            .Where(package => !needsSharedName || names.Exists(package.Names.Contains))
             .GroupBy(package => (names.Count(package.Names.Contains), package.Names.Contains(artifact)))
             .MaxBy(group => group.Key);
 
@@ -165,4 +221,9 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
     }
 
     private static string? FindOnly(IEnumerable<string> projects) => projects.Distinct().ToList() is [var only] ? only : null;
+
+    /// <summary>Represents what a release puts into the hosts with some names.</summary>
+    private sealed record HostContent(string[] Names, BuildDeclaration? Build, List<PublishedPackage> WebJobs);
+
+    private sealed record ReleaseKey(string Pipeline, SourcePosition At, string Host, string? Package, string? Image);
 }

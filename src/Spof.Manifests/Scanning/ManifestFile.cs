@@ -28,6 +28,17 @@ internal sealed class ManifestFile
         _yaml = new Lazy<YamlFile>(() =>
         {
             var yaml = YamlReader.Read(path, Text, budget);
+            // Argo CD fills the tokens of an ApplicationSet from its generators.
+            if (
+                Text.Contains("apiVersion", StringComparison.Ordinal)
+                && ReplacementTokens.ReplaceDoubleBraces(Text) is { } withTokens
+                && !Text.Contains("ApplicationSet", StringComparison.Ordinal)
+                && TemplateMarkup.IsUnrendered(yaml, Text)
+            )
+            {
+                yaml = YamlReader.Read(path, withTokens, budget);
+            }
+
             _text = null;
             return yaml;
         });

@@ -36,6 +36,9 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
     /// <summary>Gets the deployment targets found so far. Later formats can merge and extend those of earlier ones.</summary>
     public List<TargetDeclaration> Targets { get; } = [];
 
+    /// <inheritdoc cref="ManifestModel.Jobs"/>
+    public List<DeployJob> Jobs { get; } = [];
+
     public Clouds.Systems.EvaluatedTemplates Clouds { get; } = new();
 
     /// <summary>Gets the configuration keys that an AppHost has read.</summary>
@@ -90,6 +93,7 @@ internal sealed class ManifestScanContext(ScannedFiles files, string environment
             [
                 .. _formatsByInputPath.OrderBy(i => i.Key, StringComparer.Ordinal).Select(i => new InputFile(i.Key, i.Value)),
             ],
+            Jobs = [.. Jobs],
             Downloads = [.. InstalledModules, .. DownloadedFolderFinder.FindAll(Files)],
             Suppressions =
             [

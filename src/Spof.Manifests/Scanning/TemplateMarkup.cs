@@ -6,16 +6,14 @@ namespace Spof.Manifests.Scanning;
 /// </summary>
 internal static class TemplateMarkup
 {
-    public static bool IsUnrendered(ManifestFile file)
-    {
-        if (!file.Text.Contains("{{", StringComparison.Ordinal) || !file.Text.Contains("kind", StringComparison.Ordinal))
-        {
-            return false;
-        }
+    public static bool IsUnrendered(ManifestFile file) =>
+        file.Text.Contains("{{", StringComparison.Ordinal)
+        && file.Text.Contains("kind", StringComparison.Ordinal)
+        && IsUnrendered(file.Yaml, file.Text);
 
-        var yaml = file.Yaml;
-        return yaml.Errors.Count > 0 && HasTemplateActionLine(file.Text) || yaml.Documents.Any(IsUnrendered);
-    }
+    /// <summary>Returns whether markup makes a text invalid YAML, or stands for a part of a Kubernetes object.</summary>
+    public static bool IsUnrendered(YamlFile yaml, string text) =>
+        (yaml.Errors.Count > 0 && HasTemplateActionLine(text)) || yaml.Documents.Any(IsUnrendered);
 
     private static bool IsUnrendered(YamlNode document)
     {

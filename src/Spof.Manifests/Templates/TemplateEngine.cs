@@ -71,7 +71,8 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
     public Dictionary<SourcePosition, UnknownValueInfo> UnknownConditions { get; } = [];
 
     /// <summary>
-    /// The messages of <c>required</c> calls whose value is missing, by position. A deployment pipeline often supplies such
+    /// The messages of <c>required</c> calls and other expressions that fail for a missing value, by position.
+    /// A deployment pipeline often supplies such
     /// values, so rendering continues with an unknown value.
     /// </summary>
     public Dictionary<SourcePosition, string> MissingRequiredValues { get; } = [];
@@ -446,7 +447,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
                     MissingChartValue.Unknown
                 ),
                 ({ IsNull: true }, _, _) => call.Target is TemplateExpression.Call && !ReferenceEquals(target, FieldOfNothing)
-                    ? throw new EvaluationException($"nil pointer evaluating interface {{}}.{MaskIfSecret(call.Name)}")
+                    ? RecordFailedExpression($"nil pointer evaluating interface {{}}.{MaskIfSecret(call.Name)}", Value.Null)
                     : FieldOfNothing,
                 (not null, _, _) => throw new EvaluationException(
                     $"can't evaluate field {MaskIfSecret(call.Name)} in type {target.GetGoKind()}"
@@ -465,7 +466,7 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
         }
         catch (Exception wrong) when (wrong is ArgumentException or FormatException or ArithmeticException)
         {
-            throw new EvaluationException($"error calling {call.Name}: invalid arguments");
+            return RecordFailedExpression($"error calling {call.Name}: invalid arguments", UnknownValueInfo.PlaceholderText);
         }
     }
 
@@ -500,6 +501,15 @@ internal sealed class TemplateEngine(EvaluationBudget budget)
             ? "error calling tpl: its text requires a value that is not set"
             : "execution error: " + reason;
         return new((object)UnknownValueInfo.PlaceholderText) { Unknown = new("a value that the chart requires is not set") };
+    }
+
+    /// <summary>Continues with an unknown value, because an expression usually fails for a value that the installer supplies.</summary>
+    private Value RecordFailedExpression(string message, Value placeholder)
+    {
+        MissingRequiredValues[CurrentPosition] = _isInTemplateFromValue
+            ? "error calling tpl: its text has an expression that fails"
+            : message;
+        return placeholder.WithUnknownReason(new("an expression of the chart fails with the values in the scanned files"));
     }
 
     private Value RecordFailureForMissingValue()

@@ -4,13 +4,25 @@ namespace Spof.Manifests.Values;
 
 /// <summary>
 /// Recognizes the tokens that a pipeline replaces before it deploys a file: <c>#{Name}#</c>, <c>#{Name}</c>, <c>__Name__</c>,
-/// <c>${Name}</c> and <c>$(Name)</c>.
+/// <c>${Name}</c>, <c>$(Name)</c> and <c>{{Name}}</c>.
 /// </summary>
 internal static partial class ReplacementTokens
 {
     /// <summary>Rewrites each token that YAML would read as a comment, as in <c>replicas: #{Count}#</c>.</summary>
     public static string ProtectFromYamlComments(string text) =>
         text.Contains("#{", StringComparison.Ordinal) ? CommentLikeTokenRegex().Replace(text, "$$(${name})") : text;
+
+    /// <summary>Rewrites each <c>{{Name}}</c> as <c>$(Name)</c>. Returns null if the text has none, or also other template markup.</summary>
+    public static string? ReplaceDoubleBraces(string text)
+    {
+        if (!text.Contains("{{", StringComparison.Ordinal) || text.Contains("{%", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var replaced = DoubleBraceTokenRegex().Replace(text, "$$(${name})");
+        return replaced.Contains("{{", StringComparison.Ordinal) ? null : replaced;
+    }
 
     /// <summary>Returns the name of the token if the text consists of exactly one token; otherwise null.</summary>
     public static string? FindName(string? text)
@@ -47,6 +59,9 @@ internal static partial class ReplacementTokens
 
     [GeneratedRegex(@"(?<=[:-][ \t]{1,40})#\{(?<name>[\w.:-]{1,100})\}#?")]
     private static partial Regex CommentLikeTokenRegex();
+
+    [GeneratedRegex(@"\$?\{\{ *(?<name>[A-Za-z_][\w.-]{0,99}) *\}\}")]
+    private static partial Regex DoubleBraceTokenRegex();
 
     [GeneratedRegex(
         @"#\{(?<name>[\w.:-]{1,100})\}#?|\$\{(?<name>[\w.-]{1,100})\}|\$\((?<name>[\w.-]{1,100})\)|(?<!\w)__(?<name>[A-Za-z][\w.-]{0,100}?)__(?!\w)"

@@ -32,7 +32,7 @@ public sealed record Assessment
 
     /// <summary>
     /// The smallest share of the system, in percent, that the scan must have resolved (see <see cref="SystemModel.Coverage"/>).
-    /// Below it, the result is inconclusive. 0 turns this check off. Up to the default, outside servers do not count.
+    /// Below it, the result is inconclusive. 0 turns this check off. Up to the default, only the deployment files count.
     /// </summary>
     public double MinimumCoverage { get; init; } = DefaultMinimumCoverage;
 

@@ -55,10 +55,6 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Deploys { get; init; }
 
-    /// <summary>True if a pipeline deploys the unread file to the analyzed environment. Results do not store it.</summary>
-    [JsonIgnore]
-    public bool IsDeployedByPipeline { get; init; }
-
     /// <summary>The command that downloads the missing input to where a scan finds it; null if none is known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? FetchCommand { get; init; }

@@ -44,11 +44,6 @@ public static class EnvironmentNames
             .LastOrDefault(word => GetDistanceFromProduction(word) >= 0 || AreEquivalent(word, requestedEnvironment));
     }
 
-    /// <summary>Returns whether the subdomain of a host names another environment, as in <c>login-qa.example.com</c>.</summary>
-    public static bool IsHostOfOtherEnvironment(string host, string environment) =>
-        FindEnvironmentName(string.Join('.', host.Split('.').SkipLast(2)), environment) is { } name
-        && !AreEquivalent(name, environment);
-
     /// <summary>Returns whether the text contains the name as whole words.</summary>
     public static bool ContainsWholeWords(string text, string name) =>
         NormalizeWordSeparators(text).Contains(NormalizeWordSeparators(name), StringComparison.OrdinalIgnoreCase);

@@ -57,7 +57,7 @@ internal static class NonProductNames
     public static readonly string[] HealthDashboardNameWords = ["status", "health", "watchdog", "monitor"];
 
     /// <summary>Words in the name of a variant of a deployment for tests.</summary>
-    public static readonly string[] TestVariantWords = ["test", "tests", "e2e", "ci"];
+    public static readonly string[] TestVariantWords = ["test", "tests", "e2e", "ci", "dummy"];
 
     /// <summary>Words in the name of a cloud template for tests.</summary>
     public static readonly string[] TestRigWords =

@@ -5,6 +5,9 @@ public sealed record ManifestModel
 {
     public ImmutableArray<TargetDeclaration> Targets { get; init; } = [];
 
+    /// <summary>The jobs that deploy or publish a new version.</summary>
+    public ImmutableArray<DeployJob> Jobs { get; init; } = [];
+
     /// <summary>The images that pipelines and Dockerfiles build. It is empty in a repository without C# projects.</summary>
     public ImmutableArray<ImageBuild> ImageBuilds { get; init; } = [];
 
@@ -69,11 +72,8 @@ public sealed record TargetDeclaration
     /// <summary>For infrastructure as code, the environment in the resource tags; null if they name none or several.</summary>
     public string? TaggedEnvironment { get; init; }
 
-    /// <summary>True for a Compose project that a pipeline starts in the scanned environment.</summary>
-    public bool IsStartedByPipeline { get; init; }
-
-    /// <summary>True if a pipeline names one of its files or their folder. It is set only beside a <see cref="Gap.IsDeployedByPipeline"/>.</summary>
-    public bool IsNamedByPipeline { get; init; }
+    /// <summary>The files and folders that a <see cref="DeployJob"/> applies to deploy it, and those that its gaps are about.</summary>
+    public ImmutableArray<string> Sources { get; init; } = [];
 
     /// <summary>How its values files and overlays were selected: by the user, by a pipeline or controller, or from their names.</summary>
     public PremiseBasis SelectionBasis { get; init; } = PremiseBasis.Guessed;

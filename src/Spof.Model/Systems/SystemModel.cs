@@ -133,22 +133,32 @@ public sealed record SystemModel
         }
     }
 
-    /// <summary>Returns the coverage without the addresses and the redundancy of servers that the files do not describe.</summary>
+    /// <summary>
+    /// Returns how much of the deployment files was read. It leaves out the code, addresses that the files do not give, and the
+    /// redundancy of servers that they do not describe.
+    /// </summary>
     public Coverage GetCoverageOfOwnFiles()
     {
         // A local host name that matches nothing still counts, because it should be in the files.
-        var addressCount = AnalyzedTargets.SelectMany(t => t.Unlinked).Count(u => !u.IsProject && !u.IsUnmatchedHost());
+        var unmatchedCount = AnalyzedTargets
+            .SelectMany(t => t.Unlinked)
+            .Where(u => u.IsUnmatchedHost())
+            .DistinctBy(u => u.Text)
+            .Count();
         var outsideServers = AnalyzedTargets.SelectMany(t => t.Components).Where(c => c.IsExternal);
         var valueCount = OutcomeRelevantValues.Enumerate([.. outsideServers], []).Count(unknown => unknown is not null);
-
-        // A project with a statement that cannot be evaluated is still read, so all of those count once.
-        var statementCount = Gaps.Count(g => g is { Subject: GapSubject.ProjectStatement, Kind: not GapKind.Note });
         var coverage = Coverage;
         return coverage with
         {
-            Endpoints = Math.Max(coverage.EndpointsResolved, coverage.Endpoints - addressCount),
-            Values = coverage.Values - valueCount,
-            InputsNotRead = coverage.InputsNotRead - Math.Max(0, statementCount - 1),
+            Endpoints = coverage.EndpointsResolved + unmatchedCount,
+            Values = coverage.Values - valueCount - UnjoinedPrograms.Count(),
+            InputsNotRead = Gaps.Where(g =>
+                    g.Deploys is not null
+                    || g
+                        is { Kind: not GapKind.Note, Subject: GapSubject.Rendering }
+                            or { IsError: true, Subject: GapSubject.Input }
+                )
+                .Sum(g => g.Files),
         };
     }
 

@@ -50,12 +50,14 @@ public sealed class LocalComposeTests
         {
             Id = "compose:till",
             Kind = TargetKind.Compose,
-            IsStartedByPipeline = isStarted,
+            Sources = ["compose.yml"],
         };
+
+        var job = new DeployJob(new("release.yml", 1), DeployJobRole.Production) { Files = ["compose.yml"] };
 
         var system = Linker.Link(
             new CodeModel(),
-            new ManifestModel { Targets = [cluster, compose] },
+            new ManifestModel { Targets = [cluster, compose], Jobs = isStarted ? [job] : [] },
             new LinkOptions { SystemName = "shop" }
         );
 
@@ -66,10 +68,10 @@ public sealed class LocalComposeTests
     {
         var store = TestModels.CreateWorkload("store", containers: TestModels.CreateContainer("store", storeImage));
         var compose = TestModels.CreateCluster([program, store]) with { Id = "compose:shop", Kind = TargetKind.Compose };
-        var release = new Gap(new("release.yml", 1), "", GapKind.Note) { Subject = GapSubject.Release };
+        var release = new DeployJob(new("release.yml", 1), DeployJobRole.Unnamed) { IsRelease = true };
         var system = Linker.Link(
             new CodeModel { Projects = [TestModels.CreateProject("Orders")] },
-            new ManifestModel { Targets = [compose], Gaps = isReleased ? [release] : [] },
+            new ManifestModel { Targets = [compose], Jobs = isReleased ? [release] : [] },
             new LinkOptions { SystemName = "shop" }
         );
 

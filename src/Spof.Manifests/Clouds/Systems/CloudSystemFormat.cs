@@ -122,6 +122,14 @@ internal sealed class CloudSystemFormat : IManifestFormat
                 {
                     Variant = primary.Variant ?? EnvironmentNames.FindEnvironmentName(root.Name, scanContext.Environment),
                     Gaps = isVariant ? [.. gaps] : [],
+                    Sources =
+                    [
+                        .. deployments
+                            .SelectMany(d =>
+                                d.Parameters.Paths.Prepend(d.Root.Kind == TargetKind.Terraform ? d.Root.Name : d.Root.Path)
+                            )
+                            .Union(gaps.Where(g => g.IsError).Select(g => g.At.Path)),
+                    ],
                 }
             );
         }

@@ -9,12 +9,10 @@ namespace Spof.Manifests.Kubernetes.Deployments;
 internal sealed class AppliedManifests(ManifestScanContext scanContext)
 {
     private ILookup<string, PipelineJob> JobsByPath =>
-        field ??= (
-            from step in scanContext.Pipelines.Steps
-            from word in GetManifestArguments(step)
-            from path in FindFiles(step, word)
-            select (path, step.Job)
-        ).ToLookup(applied => applied.path, applied => applied.Job);
+        field ??= (from step in scanContext.Pipelines.Steps from path in FindFiles(step) select (path, step.Job)).ToLookup(
+            applied => applied.path,
+            applied => applied.Job
+        );
 
     private HashSet<string> Arguments =>
         field ??= [
@@ -57,6 +55,26 @@ internal sealed class AppliedManifests(ManifestScanContext scanContext)
         static string? Normalize(string? path) => path is null ? null : PipelinePaths.Combine("", path);
     }
 
+    /// <summary>Returns the plain manifests that a step applies.</summary>
+    public IEnumerable<string> FindFiles(PipelineStep step)
+    {
+        var folder = step.Task is null ? null : step.FindInput("cwd", "workingDirectory");
+        var moved = folder is null ? step : step with { WorkingFolder = PipelinePaths.Combine(step.WorkingFolder, folder) };
+        return from argument in GetManifestArguments(step)
+            let word = argument == CommandStreams.Pipe ? step.Streams.InputFile : argument
+            where word is not null
+            from source in scanContext
+                .Pipelines.Copies.FindSources(moved, word)
+                .Select(path => $"{PipelineTokens.Root}/{path}")
+                .DefaultIfEmpty(word)
+            from path in FindFiles(moved, source)
+            select path;
+    }
+
+    /// <summary>Returns whether jobs apply a file, and all of them are for pull requests.</summary>
+    public bool IsAppliedOnlyForPullRequests(string path) =>
+        FindOtherEnvironment(path) is not null && JobsByPath[path].All(job => job.IsForPullRequests);
+
     /// <summary>Returns whether a pipeline applies a file in a job that names the analyzed environment.</summary>
     public bool IsAppliedByEnvironmentJob(string path) =>
         JobsByPath[path]
@@ -89,6 +107,11 @@ internal sealed class AppliedManifests(ManifestScanContext scanContext)
         if (IsApplyCommand(step))
         {
             return step.GetOptionValues("-f", "--filename").SelectMany(list => list.Split(','));
+        }
+
+        if (step.IsTask("Kubernetes") && step.FindInput("command") == "apply" && step.FindInput("arguments") is { } arguments)
+        {
+            return GetManifestArguments(step with { Words = ["kubectl", "apply", .. CommandLineTokenizer.Split(arguments)] });
         }
 
         var isDeployTask = step.IsTask("azure/k8s-deploy") || step.IsTask("KubernetesManifest") || step.IsTask("Kubernetes");

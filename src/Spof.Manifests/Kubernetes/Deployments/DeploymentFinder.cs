@@ -169,7 +169,14 @@ internal sealed class DeploymentFinder(ManifestScanContext scanContext)
     private bool IsSupersededBy(RenderedDeployment deployment, RenderedDeployment includer)
     {
         var root = deployment.Root;
-        if (includer.Purpose > root.Purpose || IsIncludedOverlayAlsoDeployed(includer.Folder, root.Folder))
+        // A pipeline is stored among the tools, but the umbrella chart that it installs belongs to the product.
+        var isInstalledUmbrella =
+            includer is { Format: "Helm", Origin: DeploymentOrigin.Tool, Purpose: FolderPurpose.Tool }
+            && includer.Folder != root.Folder;
+        if (
+            (includer.Purpose > root.Purpose && !isInstalledUmbrella)
+            || IsIncludedOverlayAlsoDeployed(includer.Folder, root.Folder)
+        )
         {
             return false;
         }

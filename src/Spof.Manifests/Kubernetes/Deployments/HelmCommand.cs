@@ -75,7 +75,7 @@ internal sealed class HelmCommand
     {
         var arguments = step.IsCommand("helm") ? step.Words.Skip(1) : GetTaskArguments(step);
         string[] words = [.. arguments.SelectMany(SplitOptionAndValue).Select(word => ResolveStandardInput(word, step))];
-        if (words.Any(word => word.Split('=')[0] is "--dry-run" or "--reuse-values"))
+        if (words.Any(word => word.Split('=')[0] is "--dry-run" or "--reuse-values" or "--show-only" or "-s"))
         {
             return null;
         }

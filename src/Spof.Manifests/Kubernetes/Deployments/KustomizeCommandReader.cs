@@ -17,14 +17,22 @@ internal static class KustomizeCommandReader
         var appliedBuilds = AppliedManifests.FindStepsWithAppliedOutput(steps);
         var overlays =
             from step in steps
-            where step.Task is not null || AppliedManifests.IsApplyCommand(step) || appliedBuilds.Contains(step)
+            where MayApplyOverlay(step, appliedBuilds.Contains(step))
             from word in GetOverlayArguments(step)
             from resolution in ResolveOverlayPath(word, step, scanContext.Files)
-            select (Folder: resolution.PathsByArgument[word], step.At, step.Job.Environment);
+            select (
+                Folder: resolution.PathsByArgument[word],
+                step.At,
+                Environment: step.Job.Environment
+                    ?? (step.Job.IsForPullRequests ? step.Job.FindEnvironmentName(scanContext.Environment) : null)
+            );
         return overlays
             .Distinct()
             .Select(overlay => (CreateDeployment(overlay.Folder, overlay.At, overlay.Environment), overlay.At));
     }
+
+    public static bool MayApplyOverlay(PipelineStep step, bool isOutputApplied) =>
+        isOutputApplied || step.Task is not null || AppliedManifests.IsApplyCommand(step);
 
     private static DeploymentSource CreateDeployment(string folder, SourcePosition at, string? environment) =>
         DeploymentSource.FromOverlay(folder, at) with
@@ -40,7 +48,7 @@ internal static class KustomizeCommandReader
         bool IsOverlayFolder(string folder) => KustomizeBuilder.FindKustomizationFile(folder, files) is not null;
     }
 
-    private static IEnumerable<string> GetOverlayArguments(PipelineStep step)
+    public static IEnumerable<string> GetOverlayArguments(PipelineStep step)
     {
         if (step.IsCommand("kustomize", "build") || step.IsCommand("kubectl", "kustomize"))
         {

@@ -39,10 +39,15 @@ internal sealed partial class LeftoverSelection(ManifestScanContext scanContext,
             part.Content.Files.Count > 0
             && (
                 live.Count == 0
-                    ? IsCopyForOtherEnvironment(part, parts) || IsExportedPod(part)
+                    ? IsCopyForOtherEnvironment(part, parts) || IsExportedPod(part) || IsForPullRequests(part, parts)
                     : IsOtherEnvironment(part.Environment) || IsStaleCopy(part, live)
             )
         );
+
+        if (live.Exists(part => part.IsReferenced))
+        {
+            leftovers.AddRange(parts.Except(leftovers).Where(IsBrokenAndUnused).ToList());
+        }
 
         // The names of the images identify the repository's own programs only if they do so for the live ones.
         if (live.Exists(RunsOwnProgram))
@@ -75,6 +80,18 @@ internal sealed partial class LeftoverSelection(ManifestScanContext scanContext,
         && part.Workloads.Names.IsSubsetOf(
             parts.Where(other => other.Environment is null).SelectMany(other => other.Workloads.Names)
         );
+
+    private bool IsForPullRequests(Part part, List<Part> parts) =>
+        part.Content.Files.All(file => applied.IsAppliedOnlyForPullRequests(file.Path))
+        && parts.Exists(other => other is { Environment: null, Workloads.Count: > 0 });
+
+    private bool IsBrokenAndUnused(Part part) =>
+        part is { IsReferenced: false, Environment: null }
+        && (
+            part.Content.Rendered.SelectMany(d => d.Gaps).Any(gap => gap.IsError)
+            || part.Content.Files.Any(f => f.Yaml.FirstFatalError is not null)
+        )
+        && !IsMentioned(part);
 
     /// <summary>Returns whether manifests define only pods of another environment, without a controller.</summary>
     private bool IsExportedPod(Part part) =>

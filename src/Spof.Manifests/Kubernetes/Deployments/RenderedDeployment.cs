@@ -65,6 +65,14 @@ internal sealed class RenderedDeployment
     /// <summary>Gets the names and paths that distinguish this deployment from others, most significant first.</summary>
     public required string[] EnvironmentHints { get; init; }
 
+    /// <summary>Gets the chart or overlay and its values files. A chart that was not scanned has only the latter.</summary>
+    public IEnumerable<string> Sources =>
+        EnvironmentHints
+            .Where(hint => hint != At.Path || Origin != DeploymentOrigin.Tool)
+            .Where(Context.OpenedPaths.Contains)
+            .Concat(Folder.Length > 0 || Context.OpenedPaths.Any(IsRootFile) ? [Folder] : [])
+            .Concat(Origin == DeploymentOrigin.Controller ? [At.Path] : []);
+
     public IEnumerable<RenderedDeployment> AncestorsAndSelf => (Parent?.AncestorsAndSelf ?? []).Append(this);
 
     public RenderedDeployment Root => Parent?.Root ?? this;
@@ -80,6 +88,26 @@ internal sealed class RenderedDeployment
                 Subject = GapSubject.Rendering,
             }
         );
+
+    /// <summary>Returns the record of the Flux, Argo CD or Terraform object that selects this deployment.</summary>
+    public DeployJob ToJob(string analyzedEnvironment)
+    {
+        var role = EnvironmentNames.FindEnvironmentName(Variant ?? "", analyzedEnvironment) switch
+        {
+            null => DeployJobRole.Unnamed,
+            var name when EnvironmentNames.AreEquivalent(name, analyzedEnvironment) => DeployJobRole.Production,
+            _ => DeployJobRole.OtherEnvironment,
+        };
+        return new(At, role)
+        {
+            Files = [.. Sources],
+            IsRelease = true,
+            HasPlatform = true,
+        };
+    }
+
+    private static bool IsRootFile(string path) =>
+        !path.Contains('/') && (path == Helm.HelmChart.FileName || Kustomize.KustomizeBuilder.IsKustomization(path));
 
     /// <summary>Returns whether two deployments are alternatives of each other, and so are not installed together.</summary>
     /// <remarks>Sharing a chart or base is not sufficient, because it can serve many services in one environment.</remarks>

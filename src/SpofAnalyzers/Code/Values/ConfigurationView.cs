@@ -21,6 +21,8 @@ internal sealed class ConfigurationView
 
     private static readonly ConditionalWeakTable<SourceText, IReadOnlyDictionary<string, JsonSetting>> ParsedFileCache = new();
 
+    private static readonly string[] ProductionNames = ["Production", "Prod", "Prd", "Live"];
+
     private readonly IReadOnlyList<IReadOnlyList<ParsedConfigurationFile>> _filesByFolder;
     private readonly HashSet<string> _ignoredEnvironments;
 
@@ -61,7 +63,7 @@ internal sealed class ConfigurationView
         return folders.Count == 0 ? Empty : new ConfigurationView(folders, ignoredEnvironments);
     }
 
-    /// <summary>Returns the distinct values of a key in all environments that are not ignored.</summary>
+    /// <summary>Returns the distinct values of a key in all environments that are not ignored, that of production first.</summary>
     /// <param name="key">The key, which is normalized before the lookup.</param>
     public IReadOnlyList<ConfigurationValue> GetValues(string key)
     {
@@ -74,12 +76,7 @@ internal sealed class ConfigurationView
         var values = new List<ConfigurationValue>();
         foreach (var folder in _filesByFolder)
         {
-            var environments = folder
-                .Select(f => f.Name.Environment)
-                .Where(e => e is not null && !_ignoredEnvironments.Contains(e))
-                .Distinct(StringComparer.OrdinalIgnoreCase)
-                .DefaultIfEmpty(null);
-            foreach (var environment in environments)
+            foreach (var environment in ListEnvironments(folder))
             {
                 if (GetEffectiveValue(folder, environment, normalized) is { } value && !values.Contains(value))
                 {
@@ -128,6 +125,17 @@ internal sealed class ConfigurationView
             .Select(f => f.Settings.TryGetValue(ConfigurationKey.Normalize(key), out var setting) ? setting.Value : null)
             .OfType<string>()
             .Where(value => !string.IsNullOrWhiteSpace(value) && !MayApplyInProduction(value, isEnvironmentFile: false));
+
+    /// <summary>Returns production first. Without a file of its own, it is null, which stands for the base file.</summary>
+    private IEnumerable<string?> ListEnvironments(IReadOnlyList<ParsedConfigurationFile> folder)
+    {
+        var byIsProduction = folder
+            .Where(file => file.Name.Environment is not null && !IsIgnored(file))
+            .Select(file => file.Name.Environment)
+            .Distinct(StringComparer.OrdinalIgnoreCase)
+            .ToLookup(name => ProductionNames.Contains(name, StringComparer.OrdinalIgnoreCase));
+        return byIsProduction[true].DefaultIfEmpty(null).Concat(byIsProduction[false]);
+    }
 
     private bool IsIgnored(ParsedConfigurationFile file) =>
         file.Name.Environment is not null && _ignoredEnvironments.Contains(file.Name.Environment);

@@ -35,9 +35,17 @@ internal sealed record ThirdPartyDestination(string? Host, string? Category, str
         var candidateAddresses = configuredValues.Select(s => s.Value).Append(address.Text ?? "");
         foreach (var text in candidateAddresses)
         {
-            if (ParseSingleUriEndpoint(text) is not null)
+            if (ParseSingleUriEndpoint(text) is { } endpoint)
             {
-                return FromAddress(text, context, cancellationToken);
+                // Production uses the same vendor as developers, but another host.
+                var destination = FromAddress(text, context, cancellationToken);
+                return destination is not null && address.Key is not null && HostClassifier.IsDevelopmentHost(endpoint.Host)
+                    ? destination with
+                    {
+                        Host = null,
+                        Description = $"the service at '{address.Key}'",
+                    }
+                    : destination;
             }
         }
 

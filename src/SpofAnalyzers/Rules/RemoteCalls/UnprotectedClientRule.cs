@@ -295,6 +295,7 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             _ when HostSuffixMatcher.MatchesAny(context.Options.AllowedHosts, host) => null,
             { Class: HostClass.Loopback or HostClass.Documentation } => configuredService,
             { Class: HostClass.Placeholder } => configuredService ?? UnknownService,
+            _ when configuredService is not null && HostClassifier.IsDevelopmentHost(host) => configuredService,
             _ => $"'{host}'",
         };
     }

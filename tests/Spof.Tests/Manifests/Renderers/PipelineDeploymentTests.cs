@@ -137,7 +137,7 @@ public sealed class PipelineDeploymentTests
     {
         var model = Read(("compose.shop.yml", "services: { till: { image: acme/till } }"), CreateWorkflow(environment, script));
 
-        Assert.Equal(isStarted, Assert.Single(model.Targets).IsStartedByPipeline);
+        Assert.Equal(isStarted, model.Jobs.Any(job => job.Files.Contains("compose.shop.yml")));
     }
 
     [Theory]

@@ -215,11 +215,11 @@ public sealed class FailureModeTests
     }
 
     [Fact]
-    public async Task A_program_without_a_workload_makes_the_headline_inconclusive()
+    public async Task A_program_without_a_workload_leaves_a_verdict_but_no_loss_is_everything()
     {
         var table = await GetTableAsync(CreateDesk(Retries).AddProgram("till", "", """app.MapGet("/", () => 1);"""));
 
-        Assert.Contains("inconclusive", table, StringComparison.Ordinal);
+        Assert.DoesNotContain("inconclusive", table, StringComparison.Ordinal);
         Assert.DoesNotContain("everything", table, StringComparison.Ordinal);
     }
 

@@ -159,23 +159,6 @@ public sealed class PremiseTests
         Assert.Equal(isBlocked, finding.Fix.Contains("shared store", StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData("mail-qa.vendor.io", true)]
-    [InlineData("mail.vendor.dev", false)]
-    public async Task A_default_host_of_another_environment_is_a_guess(string host, bool isConditional)
-    {
-        const string Setup =
-            """builder.Services.AddHttpClient<Mail>(http => http.BaseAddress = new(builder.Configuration["Mail"]));""";
-        var system = new SmallSystem()
-            .Deploy("desk", 2)
-            .AddProgram("desk", Setup, SmallSystemParts.MailRoute, SmallSystemParts.MailClient)
-            .AddFile("desk/appsettings.json", $$"""{ "Mail": "https://{{host}}" }""");
-
-        var row = Assert.Single((await system.ScanAsync()).FailureModes.Rows, row => row.Name == host);
-
-        Assert.Equal(isConditional, row.Condition is not null);
-    }
-
     [Fact]
     public async Task A_context_that_only_migrates_beside_the_one_of_the_routes_gives_a_note()
     {

@@ -168,8 +168,12 @@ public sealed class ChartTests : IDisposable
 
     [Theory]
     [InlineData("", 0)]
-    [InlineData("{{ .Values.none.deep }}", 4)]
-    public async Task A_chart_with_a_failing_template_does_not_pass_the_scan(string template, int code) =>
+    [InlineData("# {{ .Values.none.deep }}", 0)]
+    [InlineData("{{ fail \"no\" }}", 4)]
+    public async Task A_chart_that_refuses_to_render_does_not_pass_but_a_failing_expression_is_unknown(
+        string template,
+        int code
+    ) =>
         Assert.Equal(
             code,
             (

@@ -52,8 +52,7 @@ public sealed class QuestionTests : IDisposable
     [InlineData("None of these", "code only")]
     public async Task The_first_question_is_which_deployment_is_production(string answer, string text)
     {
-        var system = CreateDesk()
-            .AddFile("compose.yaml", "services: { desk: { build: desk, restart: always, ports: ['80:80'] } }");
+        var system = CreateDesk().AddFile("compose.yaml", "services: { desk: { build: desk, ports: ['80:80'] } }");
 
         Assert.Contains(text, await AnswerAsync(system, answer), StringComparison.Ordinal);
         Assert.Equal("target", _asked[0].Id);

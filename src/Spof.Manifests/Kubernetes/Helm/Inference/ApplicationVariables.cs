@@ -6,6 +6,9 @@ namespace Spof.Manifests.Kubernetes.Helm.Inference;
 /// <summary>Reads the environment variables from the values of a generic application chart.</summary>
 internal static partial class ApplicationVariables
 {
+    /// <summary>Separates the sections of a key in Azure Key Vault, which allows no colon or underscore in a name.</summary>
+    private const string VaultKeySeparator = "--";
+
     private static readonly string[] VariableKeys =
     [
         "env",
@@ -26,7 +29,9 @@ internal static partial class ApplicationVariables
         var secrets =
             from section in sections
             from entry in section.Entries
-            where entry.Key.Contains("secret", StringComparison.OrdinalIgnoreCase)
+            where
+                entry.Key.Contains("secret", StringComparison.OrdinalIgnoreCase)
+                || entry.Key.Contains("vault", StringComparison.OrdinalIgnoreCase)
             from variable in ReadSecretVariables(entry.Key, entry.Value)
             select variable;
         var plain =
@@ -71,6 +76,13 @@ internal static partial class ApplicationVariables
     private static IEnumerable<Value> ReadSecretVariables(string secret, Value entries) =>
         ApplicationValues
             .ReadNamedEntries(entries)
+            .Select(entry => (Name: entry.Values["alias"].Text ?? entry.Name, entry.Values))
+            .Concat(
+                entries
+                    .Items.Where(item => item.Text?.Contains(VaultKeySeparator, StringComparison.Ordinal) == true)
+                    .Select(item => (Name: item.Text!, Values: item))
+            )
+            .Select(entry => entry with { Name = entry.Name.Replace(VaultKeySeparator, "__", StringComparison.Ordinal) })
             .SelectMany(entry =>
                 VariableNameRegex().IsMatch(entry.Name)
                     ?
