@@ -33,6 +33,10 @@ internal sealed class ProductionJobs(ImmutableArray<DeployJob> jobs)
     /// <summary>True if a job starts production on a cluster or a cloud service.</summary>
     public bool HasPlatform { get; } = jobs.Any(job => job is { HasPlatform: true, Role: DeployJobRole.Production });
 
+    /// <summary>True if a production job may apply any of the manifests, because its paths could not be traced.</summary>
+    public bool HasUntracedManifests { get; } =
+        jobs.Any(job => job is { HasUntracedManifests: true, Role: DeployJobRole.Production });
+
     /// <summary>The programs that jobs put into the apps, functions and services of production.</summary>
     public IEnumerable<PublishedProgram> Programs => jobs.Where(job => job.MayDeployProduction).SelectMany(job => job.Programs);
 

@@ -18,15 +18,19 @@ internal sealed class ProductionQuestion(
 
     /// <summary>Returns the deployments that may be production, the analyzed ones first; null if there is no doubt.</summary>
     /// <param name="hasProduction">True if an analyzed deployment is taken for production.</param>
-    /// <param name="isReleasedElsewhere">True if a job starts production on a platform, whether or not a file declares it.</param>
-    public ImmutableArray<ProductionCandidate>? FindCandidates(bool hasProduction, bool isReleasedElsewhere)
+    /// <param name="jobs">The jobs that deploy.</param>
+    public ImmutableArray<ProductionCandidate>? FindCandidates(bool hasProduction, ProductionJobs jobs)
     {
+        var mayApplyOtherCluster =
+            jobs.HasUntracedManifests
+            && !_main.Exists(d => d.Target.Kind.RunsInCluster)
+            && editions.Exists(d => d is { Target: { Kind.RunsInCluster: true, IsVariant: false }, HasProductionProjects: true });
         var isSettled = hasProduction
             ? _main.Exists(d => d.IsDeployed)
                 || _main.TrueForAll(IsConfirmed)
                 || (!_main.Exists(IsDoubtful) && !editions.Exists(IsRival))
-            : isReleasedElsewhere || (analyzed.IsEmpty && editions.Count == 0);
-        if (isSettled)
+            : jobs.HasPlatform || (analyzed.IsEmpty && editions.Count == 0);
+        if (isSettled && !mayApplyOtherCluster)
         {
             return null;
         }

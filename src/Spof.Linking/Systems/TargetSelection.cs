@@ -185,10 +185,7 @@ internal sealed class TargetSelection
             .Where(f => !f.IsLocal || f.IsComposeForServers || AnalyzedDeployments.All(analyzed => analyzed.IsLocal));
         return Stated.IsSpecified
             ? null
-            : new ProductionQuestion(AnalyzedDeployments, [.. editions], _analyzedPurpose).FindCandidates(
-                hasProduction,
-                Jobs.HasPlatform
-            );
+            : new ProductionQuestion(AnalyzedDeployments, [.. editions], _analyzedPurpose).FindCandidates(hasProduction, Jobs);
     }
 
     /// <summary>Downgrades a gap in a test, a sample or an unused file to a note, because it does not affect the analyzed system.</summary>

@@ -39,14 +39,32 @@ internal sealed class FileCopies(IReadOnlyList<PipelineStep> steps, PipelinePath
         from made in FindInArtifact(step, path).Append(PipelinePaths.Combine(step.WorkingFolder, path))
         where made.Length > 0
         from copy in CopiesByPipeline[step.Job.Pipeline]
-        where $"{copy.Destination}/".StartsWith(made + "/", StringComparison.Ordinal)
-        select copy.Source;
+        let source = FindSource(made, copy.Source, copy.Destination)
+        where source is not null
+        select source;
+
+    /// <summary>Returns the source of a copy that lies in a folder, or the original of a file inside a copied folder.</summary>
+    private string? FindSource(string made, string source, string destination)
+    {
+        if ($"{destination}/".StartsWith(made + "/", StringComparison.Ordinal))
+        {
+            return source;
+        }
+
+        var original = made.StartsWith(destination + "/", StringComparison.Ordinal) ? source + made[destination.Length..] : "";
+        return paths.Exists(original) ? original : null;
+    }
 
     private static IEnumerable<(string Source, string Destination)> ListCopies(PipelineStep step)
     {
         if (step.Words is ["cp" or "mv" or "rsync", .. var sources, var destination])
         {
             return sources.Where(word => !word.StartsWith('-')).Select(source => (source, destination));
+        }
+
+        if (step.IsTask("CopyFiles") && (step.FindInput("sourceFolder"), step.FindInput("targetFolder")) is ({ } from, { } to))
+        {
+            return [(from, to)];
         }
 
         var input = step.Streams.InputFile ?? (step.Words is ["sed" or "cat" or "yq", .., var file] ? file : null);

@@ -92,6 +92,9 @@ internal sealed class DeployJobReader(ManifestScanContext scanContext, Func<Rele
                 Programs = [.. steps.Select(Release.FromStep).OfType<Release>().Select(Describe)],
                 HasPlatform = effects.Exists(e => e.Effect.HasPlatform),
                 IsRelease = effects.Count > 0,
+                HasUntracedManifests =
+                    steps.Exists(Kubernetes.Deployments.AppliedManifests.AppliesManifests)
+                    && !steps.SelectMany(_files.FindApplied).Any(path => ManifestFileExtensions.IsYaml(path)),
             }
         );
         if (role != DeployJobRole.Test)

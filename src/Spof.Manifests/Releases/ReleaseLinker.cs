@@ -26,7 +26,7 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
             let build = FindBuild(release)
             let webJobs = FindWebJobs(release)
             where build is not null || webJobs.Count > 0
-            select new HostContent(FindHostNames(release.Host), build, webJobs)
+            select new HostContent(FindHostNames(release), build, webJobs)
         ).ToList();
 
         // Each program may have a template of its own, so the hosts of all templates are counted.
@@ -156,8 +156,9 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
     /// <summary>
     /// Returns the names in the template output that a token refers to, or else the name with '*' for each token.
     /// </summary>
-    private string[] FindHostNames(string host)
+    private string[] FindHostNames(Release release)
     {
+        var host = release.Host;
         var pattern = PipelineTokens.Replace(host, "*");
         string[] outputs =
         [
@@ -167,7 +168,18 @@ internal sealed class ReleaseLinker(ManifestScanContext scanContext, List<ImageB
             from text in deployment.FindOutputTexts(word)
             select text,
         ];
-        return outputs.Length > 0 ? [.. outputs.Distinct()] : [pattern];
+        if (outputs.Length > 0)
+        {
+            return [.. outputs.Distinct()];
+        }
+
+        // A last word that also ends the name of the stage is the owner's name for the environment. A template may not know it.
+        var words = pattern.Split('-');
+        var endsWithStage =
+            words is [_, _, .., { Length: > 2 } last]
+            && release.Step.Job.Stage?.EndsWith(last, StringComparison.OrdinalIgnoreCase) == true
+            && release.Step.Job.Environment is not null;
+        return endsWithStage ? [pattern, string.Join('-', words[..^1])] : [pattern];
     }
 
     private BuildDeclaration? FindImageBuild(string image) =>

@@ -35,6 +35,9 @@ public sealed record DeployJob(SourcePosition At, DeployJobRole Role)
     /// <summary>True if it starts the new version on a cluster or a cloud service, and does not only publish it.</summary>
     public bool HasPlatform { get; init; }
 
+    /// <summary>True if it applies Kubernetes manifests that could not be traced to the scanned files.</summary>
+    public bool HasUntracedManifests { get; init; }
+
     public bool MayDeployProduction => Role is DeployJobRole.Production or DeployJobRole.Unnamed;
 }
 

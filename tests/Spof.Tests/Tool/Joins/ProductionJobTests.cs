@@ -55,25 +55,28 @@ public sealed class ProductionJobTests
         Assert.Equal(3, workloads.DistinctBy(c => c.Name).Single().Instances.Min);
     }
 
-    [Fact]
-    public async Task A_manifest_is_followed_through_an_artifact()
+    [Theory]
+    [InlineData("[{ publish: green, artifact: manifests }]", ".")]
+    [InlineData(
+        "[{ task: CopyFiles@2, inputs: { SourceFolder: green, TargetFolder: $(Staging) } }, { publish: $(Staging), artifact: manifests }]",
+        "desk.yaml"
+    )]
+    public async Task A_manifest_is_followed_through_an_artifact(string steps, string path)
     {
-        const string Pipeline = """
+        var pipeline = $$"""
             trigger: [main]
             jobs:
               - job: Build
-                steps:
-                  - publish: green
-                    artifact: manifests
+                steps: {{steps}}
               - job: Production
                 steps:
                   - task: Kubernetes@1
-                    inputs: { command: apply, arguments: -f ., cwd: $(Pipeline.Workspace)/manifests }
+                    inputs: { command: apply, arguments: -f {{path}}, cwd: $(Pipeline.Workspace)/manifests }
             """;
         var system = CreateDesk()
             .AddFile("blue/desk.yaml", FormatDeployment("desk", 2))
             .AddFile("green/desk.yaml", FormatDeployment("desk", 3))
-            .AddFile("azure-pipelines.yml", Pipeline);
+            .AddFile("azure-pipelines.yml", pipeline);
 
         Assert.Equal(3, GetDesk((await system.ScanAsync()).System).Instances.Min);
     }
@@ -146,6 +149,22 @@ public sealed class ProductionJobTests
             .AddFile(".github/workflows/ship.yml", FormatWorkflow("push", "production", script));
 
         Assert.Equal(isReported, await system.GetFindingAsync("SPOF4004") is not null);
+    }
+
+    [Theory]
+    [InlineData("kubectl apply -f $RENDERED", true)]
+    [InlineData("echo done", false)]
+    public async Task Manifests_that_a_production_job_may_apply_are_not_dropped_without_a_question(string script, bool asks)
+    {
+        var system = CreateDesk()
+            .Deploy("desk", 2)
+            .AddFile("site/main.tf", """resource "azurerm_linux_web_app" "desk" { name = "desk" }""")
+            .AddFile(
+                ".github/workflows/ship.yml",
+                FormatWorkflow("push", "production", $"terraform -chdir=site apply && {script}")
+            );
+
+        Assert.Equal(asks, (await system.ScanAsync()).System.ProductionCandidates is not null);
     }
 
     [Fact]
