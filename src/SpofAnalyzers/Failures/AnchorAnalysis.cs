@@ -94,12 +94,18 @@ internal sealed class AnchorAnalysis(FactContext context, CancellationToken canc
                 end is { Kind: FailureEndKind.Caught, Handlers: [.., var handler] }
                 && (
                     !loop.Syntax.Contains(handler.Syntax)
-                    || ServiceLoops.FindExits(handler, loop).Any()
-                    || !call.GetAncestors()
-                        .TakeWhile(outer => outer != loop)
-                        .Any(outer => outer is IConditionalOperation or ISwitchOperation)
+                    || ServiceLoops.FindExits(handler, loop).Any(exit => !IsInBranch(exit, handler))
+                    || !IsInBranch(call, loop)
                 )
             );
+
+        static bool IsInBranch(IOperation code, IOperation block) =>
+            code.GetAncestors()
+                .TakeWhile(outer => outer != block)
+                .Any(outer =>
+                    outer is IConditionalOperation or ISwitchOperation
+                    || (outer is ICatchClauseOperation && block is ICatchClauseOperation)
+                );
     }
 
     private IEnumerable<TracedFailure> FindInMethod(IOperation body)

@@ -21,6 +21,9 @@ internal sealed record LongLivedMemory(string Name, ITypeSymbol Type, Location L
     /// <summary>True if the entries must be disposed, as clients and connections must.</summary>
     public bool HoldsResources => ElementType.AllInterfaces.Any(type => type.Name is "IDisposable" or "IAsyncDisposable");
 
+    /// <summary>The calls that get the collection as an argument.</summary>
+    public HashSet<SyntaxNode> ReceivingCalls { get; init; } = [];
+
     public IEnumerable<MemoryAccess> Reads => Accesses.Where(access => access.IsRead);
 
     public IEnumerable<MemoryAccess> Writes => Accesses.Where(access => access.IsWrite);

@@ -290,9 +290,12 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
         IOperation? initializer
     )
     {
+        List<IOperation> passedReferences = [];
         if (ContainerOperations.IsContainerOrChannelEnd(type))
         {
-            references = new FlowSearch<IOperation>(references, GetAliases).GetLeaves();
+            var aliases = new FlowSearch<IOperation>(references, GetAliases);
+            references = aliases.GetLeaves();
+            passedReferences.AddRange(aliases.GetNodes().Where(alias => alias.Parent is IArgumentOperation));
         }
 
         var accesses = references.Select(MemoryAccess.Create).ToList();
@@ -315,7 +318,10 @@ internal sealed class LongLivedMemoryFinder(INamedTypeSymbol owner, FactContext 
             accesses.AddRange([.. items.Select(item => new MemoryAccess(item, ContainerOperation.Remove, Key: null, []))]);
         }
 
-        return new(name, type, location, accesses);
+        return new(name, type, location, accesses)
+        {
+            ReceivingCalls = [.. passedReferences.Select(alias => alias.Parent!.Parent!.Syntax)],
+        };
     }
 
     /// <summary>Returns the next expressions that refer to the same collection, or to an end of the same channel.</summary>

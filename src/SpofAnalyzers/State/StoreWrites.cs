@@ -53,6 +53,8 @@ internal static class StoreWrites
         "Enqueue",
     ];
 
+    private static readonly string[] DeletionMethodPrefixes = ["Delete", "ExecuteDelete", "Remove"];
+
     private static readonly string[] StoreTypeSuffixes =
     [
         "Repository",
@@ -137,6 +139,15 @@ internal static class StoreWrites
 
         return !IsInMemory(type) && IsStore(type);
     }
+
+    /// <summary>Returns true if the call deletes data from a store or a file.</summary>
+    public static bool IsDeletion(IInvocationOperation call) =>
+        MethodNameVerbs.StartsWithWord(call.TargetMethod.Name, DeletionMethodPrefixes)
+        && (call.GetReceiver()?.UnwrapConversions().Type ?? call.TargetMethod.ContainingType) is var target
+        && (
+            target.Name is "File" or "IQueryable"
+            || (!IsInMemory(target) && IsStore(target) && target.Name.IndexOf("Cache", StringComparison.Ordinal) < 0)
+        );
 
     /// <summary>Returns true if a method of a store or broker with this name writes to it.</summary>
     public static bool IsWriteMethod(string name) =>

@@ -104,7 +104,7 @@ internal sealed class WriteAnalysis(
                 .Any(site => CodeTriggers.IsRequestOrMessage(site) && !CodeTriggers.IsGetRoute(site));
     }
 
-    /// <summary>Returns true for a call that writes to a store, itself or in the method that it calls.</summary>
+    /// <summary>Returns true for a call that changes a store, itself or in the method that it calls.</summary>
     private bool IsSave(IOperation code)
     {
         var callee = code is IInvocationOperation call
@@ -116,7 +116,7 @@ internal sealed class WriteAnalysis(
             .Any(step =>
                 step switch
                 {
-                    IInvocationOperation write => StoreWrites.IsPersistenceCall(write),
+                    IInvocationOperation write => StoreWrites.IsPersistenceCall(write) || StoreWrites.IsDeletion(write),
                     _ => step
                         is IInvalidOperation
                         {
@@ -171,17 +171,13 @@ internal sealed class WriteAnalysis(
     {
         var method = frame.Site.GetEnclosingMember()!;
         var isOnMiss = frame.AwaitsFactory || write.Kind == ContainerOperation.GetOrAdd;
-        return MemberUses
-            .Get(context)
-            .Find(method, cancellationToken)
-            .Select(use =>
-                CreateFrame(
-                    use,
-                    origins.MapToCaller(frame.Key, method, use),
-                    origins.MapToCaller(frame.Value, method, use),
-                    isOnMiss
-                )
-            );
+        var uses = MemberUses.Get(context).Find(method, cancellationToken);
+
+        // The other callers of a helper pass other collections.
+        var passing = uses.Where(use => memory.ReceivingCalls.Contains(use.Syntax)).ToList();
+        return (passing.Count > 0 ? passing : uses).Select(use =>
+            CreateFrame(use, origins.MapToCaller(frame.Key, method, use), origins.MapToCaller(frame.Value, method, use), isOnMiss)
+        );
     }
 
     /// <summary>Returns the effect if one function shows it, or null if its callers decide.</summary>

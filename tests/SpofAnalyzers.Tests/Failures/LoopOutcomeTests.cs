@@ -28,10 +28,21 @@ public sealed class LoopOutcomeTests
     [InlineData(WorkEnds, "try { await Feed.ReadAsync(); } catch { break; }")]
     [InlineData(WorkEnds, "try { await Feed.ReadAsync(); } catch { return; }")]
     [InlineData(Recovers, "try { await Feed.ReadAsync(); } catch { continue; }")]
+    [InlineData(
+        Recovers,
+        """
+            try { if (first is null) { first = ""; await Feed.ReadAsync(); } }
+            catch { if (end.IsCancellationRequested) break; try { await Task.Delay(5, end); } catch (TaskCanceledException) { break; } }
+            """
+    )]
+    [InlineData(WorkEnds, "try { if (first is null) await Feed.ReadAsync(); } catch { break; }")]
     [InlineData(ProcessEnds, "await Policy.Handle<Exception>().RetryAsync(2).ExecuteAsync(Feed.ReadAsync);")]
     [InlineData(Recovers, "await Policy.Handle<Exception>().RetryForeverAsync().ExecuteAsync(Feed.ReadAsync);")]
     public async Task The_handlers_in_the_loop_decide(string outcome, string round) =>
-        Assert.Equal(outcome, await FindOutcomeAsync(CreateWorker($"while (!end.IsCancellationRequested) {{ {round} }}")));
+        Assert.Equal(
+            outcome,
+            await FindOutcomeAsync(CreateWorker($"string? first = null; while (!end.IsCancellationRequested) {{ {round} }}"))
+        );
 
     [Theory]
     [InlineData(ProcessEnds, "catch (HttpRequestException) { }")]

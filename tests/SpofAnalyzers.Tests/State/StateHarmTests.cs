@@ -78,6 +78,8 @@ public sealed class StateHarmTests
 
     [Theory]
     [InlineData(EvictedCopy, "File.WriteAllText(id, text);", "TimeSpan.FromHours(12)", "")]
+    [InlineData(EvictedCopy, "File.Delete(id);", "TimeSpan.FromHours(12)", "")]
+    [InlineData(null, "new List<string>().Remove(id);", "TimeSpan.FromHours(12)", "")]
     [InlineData(null, "File.WriteAllText(id, text);", "TimeSpan.FromSeconds(5)", "")]
     [InlineData(null, "", "TimeSpan.FromHours(12)", "")]
     [InlineData(
@@ -101,6 +103,21 @@ public sealed class StateHarmTests
             save + "cache.Remove(\"k\" + id);",
             $$"""return cache.GetOrCreate("k" + id, e => { e.AbsoluteExpirationRelativeToNow = {{lifetime}}; return File.ReadAllText(id); });""",
             listener
+        );
+
+    [Theory]
+    [InlineData(Record, "S.Put(S.M, id, text);")]
+    [InlineData(null, "S.Put(new Dictionary<string, string>(), id, text);")]
+    public void A_helper_writes_the_memory_only_for_the_callers_that_pass_it(string? harm, string write) =>
+        AssertHarm(
+            harm,
+            Map
+                + """
+                static S() => Put(M, "region", "north");
+                public static void Put(IDictionary<string, string> map, string key, string value) => map[key] = value;
+                """,
+            write,
+            Find
         );
 
     [Theory]
