@@ -6,19 +6,37 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests;
 
-/// <summary>Recomputes the worked example of <c>docs/analysis.md</c> and compares it with the documented results.</summary>
+/// <summary>Tests the cut sets, findings and availability of a whole system.</summary>
 public sealed class WorkedExampleTests
 {
     [Fact]
-    public void The_documented_example_matches_the_analysis()
+    public void The_example_has_the_expected_results()
     {
-        var page = File.ReadAllText(Checkout.GetPath("docs", "analysis.md")).ReplaceLineEndings("\n");
-        var block = "```text\n" + FormatResults() + "```\n";
-        Assert.True(page.Contains(block, StringComparison.Ordinal), "The page must contain:\n" + block);
+        const string Expected = """
+            read   host of orders?
+            read   domain:zone/a
+            read   etcd x2
+            read   orders x2
+            read   orders-db(primary) + orders-db
+            write  orders-db(primary)
+            write  host of orders?
+            write  domain:zone/a
+            write  domain:zone/b?
+            write  etcd x2
+            write  orders x2
+            write  host:bank.example.com + host:pay.example.com
+            start  vault
+            100.0  SPOF7006 error   'orders-db' has a standby, but needs a manual failover. If the primary fails, shop and orders cannot write. Enable automatic failover.
+            100.0  SPOF7004 warning 'etcd' depends on zone 'a'. If that zone fails, shop and orders are down. Spread the instances over zones.
+             95.5  SPOF7001 warning 'vault' runs 1 instance. If it fails, shop and orders cannot restart. Let services start without it, and connect on first use.
+             20.0  SPOF7003 note    No rule keeps the instances of 'orders' from sharing a host. If that host fails, shop may be down. Spread the instances over hosts.
+
+            """;
+        Assert.Equal(Expected, FormatResults());
     }
 
     [Fact]
-    public void The_documented_availability_matches_the_analysis()
+    public void The_example_has_the_expected_availability()
     {
         var system = new SystemBuilder()
             .AddComponent(
@@ -53,8 +71,17 @@ public sealed class WorkedExampleTests
             }
         }
 
-        var page = File.ReadAllText(Checkout.GetPath("docs", "analysis.md")).ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + text + "```\n", page, StringComparison.Ordinal);
+        const string Expected = """
+            read    99.94750125 %    276 minutes a year
+                    orders-db               262.793   criticality 0.95238    RAW 1904.81
+                    shop                    13.1334   criticality 0.0475964  RAW 1904.81
+            write   99.847553749 %    801 minutes a year
+                    host:pay.example.com    525.324   criticality 0.655625   RAW 655.969
+                    orders-db               262.531   criticality 0.327648   RAW 655.969
+                    shop                    13.1203   criticality 0.0163746  RAW 655.969
+
+            """;
+        Assert.Equal(Expected, text.ToString());
     }
 
     private static string FormatResults()

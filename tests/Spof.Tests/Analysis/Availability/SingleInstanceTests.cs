@@ -119,7 +119,7 @@ public sealed class SingleInstanceTests
             var (name, repair, relocation) in new[]
             {
                 ("Kubernetes, Deployment", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.Elsewhere),
-                ("the same with a volume of one host", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.WithVolume),
+                ("The same with a volume of one host", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.WithVolume),
                 ("Kubernetes, StatefulSet", SelfHealingPolicy.OnExitOrUnhealthy, RelocationPolicy.AfterHostRemoval),
                 ("Compose, restart: always", SelfHealingPolicy.OnExit, RelocationPolicy.None),
                 ("Compose without restart", SelfHealingPolicy.None, RelocationPolicy.None),
@@ -128,12 +128,12 @@ public sealed class SingleInstanceTests
         {
             text.Append(
                 CultureInfo.InvariantCulture,
-                $"{name, -36}{EstimateDowntimeMinutes(new SystemBuilder().AddComponent(CreateService(repair, relocation)).AddEntryPoint("web")), 7:0.0} minutes a year\n"
+                $"| {name} | {EstimateDowntimeMinutes(new SystemBuilder().AddComponent(CreateService(repair, relocation)).AddEntryPoint("web")):0.0} |\n"
             );
         }
 
         var page = File.ReadAllText(Checkout.GetPath("docs", "analysis.md")).ReplaceLineEndings("\n");
-        Assert.Contains("```text\n" + text + "```\n", page, StringComparison.Ordinal);
+        Assert.Contains(text.ToString(), page, StringComparison.Ordinal);
     }
 
     private static Component CreateService(SelfHealingPolicy repair, RelocationPolicy relocation) =>

@@ -5,7 +5,7 @@ using Spof.Model;
 
 namespace Spof.Analysis.Tests.Calls;
 
-/// <summary>Recomputes the example about retries and timeouts of <c>docs/analysis.md</c>.</summary>
+/// <summary>Tests the retries and timeouts of a whole system.</summary>
 public sealed class CallExampleTests
 {
     private static SystemBuilder CreateShop() =>
@@ -18,7 +18,7 @@ public sealed class CallExampleTests
             .AddEntryPoint("shop");
 
     [Fact]
-    public void The_documented_example_matches_the_analysis()
+    public void The_example_has_the_expected_results()
     {
         var index = new TargetIndex(CreateShop().Build().Targets[0]);
         var paths = new RequestPaths(new ComponentCallGraph(index), index.IndexOf("shop"));
@@ -44,9 +44,14 @@ public sealed class CallExampleTests
             text.Append($"{finding.RuleId} {finding.Level.ToString().ToLowerInvariant()} {finding.Message}\n");
         }
 
-        Assert.Contains(
-            "```text\n" + text + "```\n",
-            File.ReadAllText(Checkout.GetPath("docs", "analysis.md")).ReplaceLineEndings("\n")
-        );
+        const string Expected = """
+            orders     3 calls, worst path 3
+            catalogue  1 call, worst path 1
+            database   11 calls, worst path 3 x 3 = 9
+            SPOF7020 warning Retries multiply (3 by 'shop' × 3 by 'orders'). If 'database' fails, one request to 'shop' can cause 9 calls to it. Retry in one layer only.
+            SPOF7021 warning 'shop' times out on 'orders' after 5 s, but 'orders' can wait 12 s (3 attempts of 4 s) for 'database'. That work is wasted. Shorten the inner timeout.
+
+            """;
+        Assert.Equal(Expected, text.ToString());
     }
 }

@@ -4,15 +4,24 @@ using static Spof.Analysis.Tests.SystemBuilder;
 
 namespace Spof.Analysis.Tests.Capacities;
 
-/// <summary>Recomputes the worked example about capacity in <c>docs/analysis.md</c>.</summary>
+/// <summary>Tests the capacity and the cascades of a whole system.</summary>
 public sealed class CapacityExampleTests
 {
     [Fact]
-    public void The_documented_example_matches_the_analysis()
+    public void The_example_has_the_expected_results()
     {
-        var page = File.ReadAllText(Checkout.GetPath("docs", "analysis.md")).ReplaceLineEndings("\n");
-        var block = "```text\n" + FormatResults() + "```\n";
-        Assert.True(page.Contains(block, StringComparison.Ordinal), "The page must contain:\n" + block);
+        const string Expected = """
+            orders  60 %, 120 % without one instance: overloaded, margin -17 %
+            search  60 %, 90 % without one instance: carried, margin 11 %
+            shop    70 %, 105 % without one instance, 105 % without one zone: overloaded, margin -5 %
+            losing pay-a overloads pay-b (110 %), then pay-c (110 %)
+            SPOF7010 warning Losing one of 2 instances of 'orders' overloads the rest (120% load). As a result, shop is down. Run 3 instances instead of 2.
+            SPOF7011 warning Losing 'pay-a' overloads 'pay-b' (110% load). As a result, shop, pay-b and pay-c are down. Size each alternative for the whole load, or shed load.
+            SPOF7011 warning Losing 'pay-c' overloads 'pay-b' (135% load). As a result, shop, pay-a and pay-b are down. Size each alternative for the whole load, or shed load.
+            SPOF7010 warning Losing one of 3 instances of 'shop' overloads the rest (105% load). As a result, the service is down. Run 4 instances instead of 3.
+
+            """;
+        Assert.Equal(Expected, FormatResults());
     }
 
     private static string FormatResults()

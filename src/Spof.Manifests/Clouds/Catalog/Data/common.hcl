@@ -1,4 +1,4 @@
-# The catalog of cloud resources. For the format, see "Adding a type" in docs/clouds.md.
+# The catalog of cloud resources. For the format, see "Adding a cloud resource type" in CONTRIBUTING.md.
 
 # All facts that are read from a resource, with the default values that apply if a service does not set them.
 defaults {
