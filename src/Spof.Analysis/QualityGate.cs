@@ -59,12 +59,13 @@ public static class QualityGate
             return GateResult.CreateInconclusive(unfinished);
         }
 
+        var isAccepted = Changes.UncheckedChange.IsAccepted(assessment);
         var analyzedTargets = assessment.System.AnalyzedTargets.ToArray();
         var emptyReason = FindReasonNothingCanBeAnalyzed(assessment.System, analyzedTargets, requestedProject);
         if (
             failOn != FindingLevel.None
             && assessment.System.Gaps.FirstOrDefault(gap => gap.IsMissingInput) is { } missing
-            && (strict || emptyReason is not null || assessment.Changes?.Broken.Contains(missing) == true)
+            && (strict || emptyReason is not null || (!isAccepted && assessment.Changes?.Broken.Contains(missing) == true))
         )
         {
             return GateResult.CreateInconclusive(CoverageGap.DescribeMissingInput(missing));
@@ -142,9 +143,17 @@ public static class QualityGate
             return failure;
         }
 
-        if (FindReasonToDistrustFindings(assessment, enforceSlos) is { } distrustReason)
+        if (!isAccepted && FindReasonToDistrustFindings(assessment) is { } distrustReason)
         {
-            return new GateResult(GateOutcome.Inconclusive, distrustReason);
+            return GateResult.CreateInconclusive(distrustReason);
+        }
+
+        if (enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } entryPoint)
+        {
+            return new GateResult(
+                GateOutcome.Inconclusive,
+                $"the availability of '{entryPoint.Name}' could not be estimated (gate.budget)"
+            );
         }
 
         if (reasons.Length > 0)
@@ -152,7 +161,9 @@ public static class QualityGate
             return failure;
         }
 
-        if (FindInconclusiveReason(assessment, activeFindings) is { } inconclusiveReason)
+        if (
+            ((isAccepted ? null : FindUncheckedPart(assessment)) ?? DescribeNewUnknowns(activeFindings)) is { } inconclusiveReason
+        )
         {
             return GateResult.CreateInconclusive(inconclusiveReason);
         }
@@ -259,25 +270,21 @@ public static class QualityGate
     }
 
     /// <summary>Returns why the findings cannot be trusted; null if they can.</summary>
-    private static string? FindReasonToDistrustFindings(Assessment assessment, bool enforceSlos)
-    {
-        if (FindNewGap(assessment, CoverageGapScope.UncertainResults) is { } gap)
-        {
-            return $"inconclusive: {gap}";
-        }
+    private static string? FindReasonToDistrustFindings(Assessment assessment) =>
+        FindNewGap(assessment, CoverageGapScope.UncertainResults)
+        ?? (
+            assessment.Changes?.Broken is [var broken, ..]
+                ? $"{SafeText.MakeSafe(broken.At.ToString())} can no longer be read"
+                : null
+        );
 
-        if (assessment.Changes?.Broken is [var broken, ..])
-        {
-            return $"inconclusive: {SafeText.MakeSafe(broken.At.ToString())} can no longer be read";
-        }
+    /// <summary>Returns why a scan without failing findings may have missed some; null if there is no such reason.</summary>
+    private static string? FindUncheckedPart(Assessment assessment) =>
+        assessment is { MinimumCoverage: > 0, Changes.UnreadEdits: [_, ..] paths }
+            ? $"the change edits a part of {SafeText.MakeSafe(Phrases.FormatList(paths, maxShown: 1))} that is not read (spof doctor)"
+            : FindNewGap(assessment, CoverageGapScope.PassingResults);
 
-        return enforceSlos && FindEntryPointWithoutEstimate(assessment) is { } entryPoint
-            ? $"the availability of '{entryPoint.Name}' could not be estimated (gate.budget)"
-            : null;
-    }
-
-    /// <summary>Returns why a scan without failing findings is still inconclusive; null if it passes.</summary>
-    private static string? FindInconclusiveReason(Assessment assessment, Finding[] activeFindings)
+    private static string? DescribeNewUnknowns(Finding[] activeFindings)
     {
         string[] names =
         [
@@ -286,17 +293,9 @@ public static class QualityGate
                 .Select(f => $"'{f.NodeName}'")
                 .Distinct(),
         ];
-        if (names.Length > 0)
-        {
-            return $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({RuleIds.ChangeAddsUnknown})";
-        }
-
-        if (assessment is { MinimumCoverage: > 0, Changes.UnreadEdits: [_, ..] paths })
-        {
-            return $"the change edits a part of {SafeText.MakeSafe(Phrases.FormatList(paths, maxShown: 1))} that is not read (spof doctor)";
-        }
-
-        return FindNewGap(assessment, CoverageGapScope.PassingResults);
+        return names.Length == 0
+            ? null
+            : $"the change makes facts about {SafeText.MakeSafe(Phrases.FormatList(names, maxShown: 2))} unknown ({RuleIds.ChangeAddsUnknown})";
     }
 
     /// <summary>Returns an entry point that has an SLO but no availability estimate, or null if there is none.</summary>

@@ -138,7 +138,7 @@ public static class Linker
                 .. code
                     .Gaps.Concat(manifests.Gaps)
                     .Concat(selection.AnalyzedDeployments.SelectMany(f => f.Target.Gaps))
-                    .DistinctBy(gap => gap with { ContentHash = null })
+                    .DistinctBy(gap => gap with { ContentHash = null, MajorVersionHash = null })
                     .Select(selection.DowngradeIfOutOfScope)
                     .OrderBy(g => g.At),
             ],

@@ -3,7 +3,10 @@ import itertools
 import re
 
 SCREEN_WIDTH = 100
-MAX_BLOCKS = 10
+MAX_BLOCKS = 6
+MAX_ROWS = 6
+MAX_LINES = 50
+TABLE_HEADER = "If this is down"
 MAX_STATUS_LINES = 3
 NOT_A_NAME = r"^API \(|typeof\(|nameof\(|\$\{|\*\*\*"
 CALL_SITE_OR_ID = r"\.(cs|razor|cshtml):\d|^(code|k8s|tf|arm|compose|aspire|host|domain|undeclared):"
@@ -14,7 +17,7 @@ def find_violations(document, screen):
     if "failureModes" not in document:
         return []
     rows = document["failureModes"]["rows"]
-    return [*_check_names(rows), *_check_order(document, rows), *_check_blocks(document, screen)]
+    return [*_check_names(rows), *_check_order(document, rows), *_check_blocks(document, screen), *_check_table(screen)]
 
 
 def _get_fingerprints(row):
@@ -71,6 +74,21 @@ def _count_lost(row):
     return row["loss"]["certain"]["routes"] + row["loss"]["certain"]["jobs"]
 
 
+def _check_table(screen):
+    if len(screen.splitlines()) > MAX_LINES:
+        yield f"the screen has {len(screen.splitlines())} lines"
+    if len(re.findall(r"^\? ", screen, re.M)) > 1:
+        yield "the screen asks several questions"
+
+    table = next((text for text in screen.split("\n\n") if text.startswith(TABLE_HEADER)), "")
+    names = [line.split("  ")[0] for line in table.splitlines()[1:] if "  " in line]
+    if len(names) > MAX_ROWS:
+        yield f"the table has {len(names)} rows"
+    for name in names:
+        if names.count(name) > 1 or re.search(f"{NOT_A_NAME}|{CALL_SITE_OR_ID}|^database$|localhost|example\\.com$", name):
+            yield f"'{name}' is not the one name of a server"
+
+
 def _check_blocks(document, screen):
     paragraphs = screen.strip().split("\n\n")
     blocks = [text for text in paragraphs if text.startswith(("✖ ", "! "))]
@@ -81,11 +99,11 @@ def _check_blocks(document, screen):
             yield f"a block has no line or no fix: {block.splitlines()[0]}"
 
     is_open = lambda item: item["level"] in ("warning", "error") and item["targetRole"] == "analyzed" and "acceptance" not in item
-    missing = {item["ruleId"] for item in filter(is_open, document["findings"])} - set(re.findall(r"SPOF\d{4}", "".join(blocks)))
-    if missing and len(blocks) < MAX_BLOCKS:
+    missing = {item["ruleId"] for item in filter(is_open, document["findings"])} - set(re.findall(r"SPOF\d{4}", screen))
+    if missing and not re.search(r"^\d+ more risk", screen, re.M):
         yield f"no block describes {', '.join(sorted(missing))}"
 
-    status = [] if paragraphs[-1].startswith(("✖ ", "! ", "? ")) else paragraphs[-1].splitlines()
+    status = [] if paragraphs[-1].startswith(("✖ ", "! ", "? ", TABLE_HEADER)) else paragraphs[-1].splitlines()
     if len(status) > MAX_STATUS_LINES:
         yield f"{len(status)} lines are about the scan"
     for line in screen.splitlines():

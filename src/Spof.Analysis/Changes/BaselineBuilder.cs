@@ -45,7 +45,13 @@ public static class BaselineBuilder
                     .Distinct(),
             ],
             Gaps = [.. CoverageGap.FindAll(assessment).Select(gap => gap.Id).Distinct()],
-            UnreadHashes = [.. GetUnreadInputs(system).Select(gap => gap.ContentHash).OfType<string>().Distinct()],
+            UnreadHashes =
+            [
+                .. GetUnreadInputs(system)
+                    .SelectMany(gap => (string?[])[gap.ContentHash, gap.MajorVersionHash])
+                    .OfType<string>()
+                    .Distinct(),
+            ],
         };
     }
 

@@ -47,10 +47,19 @@ public sealed class BaselineComparison
     {
         // A stored result may come from an earlier comparison, so remove the findings that the comparison added.
         var withoutChangeFindings = now with { Findings = now.Findings.RemoveAll(f => f.Rule.Subject == RuleSubject.Change) };
-        return new BaselineComparison(
+        applySettings ??= assessment => assessment;
+        var compared = new BaselineComparison(
             withoutChangeFindings,
             ComponentStateMigration.Migrate(before.RemoveAlternativesOutside(now.System), withoutChangeFindings)
-        ).CompareWithBaseline(applySettings ?? (assessment => assessment));
+        ).CompareWithBaseline(applySettings);
+        return UncheckedChange.AddFinding(compared, applySettings);
+    }
+
+    /// <summary>Returns a baseline without the findings that a later result has resolved.</summary>
+    public static Baseline RemoveResolved(Baseline baseline, Assessment later)
+    {
+        var resolved = Compare(later, baseline).Changes!.Findings.Where(change => change.Kind == FindingChangeKind.Gone);
+        return baseline with { Findings = [.. baseline.Findings.Except(resolved.Select(change => change.Before!))] };
     }
 
     /// <summary>
@@ -181,6 +190,8 @@ public sealed class BaselineComparison
             changes.RemoveAll(c => c.Kind is FindingChangeKind.Uncertain or FindingChangeKind.Better or FindingChangeKind.Gone);
         }
 
+        var editedPathsByIsUpdate = FindUnreadEdits()
+            .ToLookup(gap => _baseline.UnreadHashes?.Contains(gap.MajorVersionHash!) == true, gap => gap.At.Path);
         var markedFindings = _current.Findings.Select(f =>
             ComparedFindings.Mark(harmful.GetValueOrDefault(f.Fingerprint, f), IsCoveredByBaseline(f))
         );
@@ -202,8 +213,11 @@ public sealed class BaselineComparison
                 ],
                 UnreadEdits =
                 [
-                    .. FindUnreadEdits().Concat(FindDeletedInvalidManifests()).Except(newErrorGaps.Select(gap => gap.At.Path)),
+                    .. editedPathsByIsUpdate[false]
+                        .Concat(FindDeletedInvalidManifests())
+                        .Except(newErrorGaps.Select(gap => gap.At.Path)),
                 ],
+                UnreadUpdates = [.. editedPathsByIsUpdate[true].Distinct()],
                 SkippedChecks =
                 [
                     .. BaselineContent.FindSkippedChecks(_baseline, _current.System, _currentFindingsByFingerprint.Values),
@@ -235,14 +249,12 @@ public sealed class BaselineComparison
             state.Components.Sum(c => 1 + c.Projects.Length + c.Dependencies - c.AssumedDependencies);
     }
 
-    /// <summary>Returns the edited unread files. Without their hashes, the check is reported as skipped.</summary>
-    private IEnumerable<string> FindUnreadEdits() =>
+    /// <summary>Returns the edited unread inputs. Without their hashes, the check is reported as skipped.</summary>
+    private IEnumerable<Gap> FindUnreadEdits() =>
         _baseline.UnreadHashes is { } known
             ? BaselineBuilder
                 .GetUnreadInputs(_current.System)
-                .Where(gap => gap.ContentHash is not null)
-                .ExceptBy(known, gap => gap.ContentHash)
-                .Select(gap => gap.At.Path)
+                .Where(gap => gap.ContentHash is not null && !known.Contains(gap.ContentHash))
             : [];
 
     /// <summary>Returns the invalid deployment files of a base commit that were neither kept, moved nor repaired.</summary>

@@ -77,6 +77,7 @@ internal sealed class FailureModeBuilder
     {
         var failures = _findingsByNode.SelectMany(findings => findings).Where(f => f.IsAboutFailure).ToList();
         var idsOnHost = failures.Where(f => f.Level > FindingLevel.None).SelectMany(f => f.Nodes);
+        var storeIdsOnHost = _function.Uses.Keys.Intersect(idsOnHost).Where(id => FindKind(id)?.IsStore() == true).ToList();
         var weakIds = _function.Uses.Keys.Where(_weaknesses.Contains).ToList();
         var programIds = _function.Uses.Keys.Where(IsProgramWithoutReplicaCount).Except(weakIds).ToList();
         var otherIds = failures
@@ -89,7 +90,8 @@ internal sealed class FailureModeBuilder
             .Except(programIds)
             .Union(otherIds)
             .Union(weakIds)
-            .Select(CreateRow)
+            .Union(storeIdsOnHost)
+            .Select(key => CreateRow(key, isStoreOnHost: storeIdsOnHost.Contains(key)))
             .Append(programIds.Count == 0 ? null : CreateProgramsRow(programIds))
             .Append(CreateIngressRow());
         return FailureModeNames.MakeUnique([.. rows.OfType<FailureModeRow>()]);
@@ -192,7 +194,9 @@ internal sealed class FailureModeBuilder
 
     private FailureModeRow CreateQuestion(string name, Loss loss) => new(_target.Id, name, FailureModeStatus.Question, loss);
 
-    private FailureModeRow? CreateRow(string key)
+    /// <param name="key">The ID of the component or failure domain, or the key of the address.</param>
+    /// <param name="isStoreOnHost">True if the finding about its host covers the store. Its row still shows what depends on it.</param>
+    private FailureModeRow? CreateRow(string key, bool isStoreOnHost)
     {
         var component = _components.GetValueOrDefault(key);
         var failure = FindFailure(key);
@@ -213,7 +217,7 @@ internal sealed class FailureModeBuilder
             failure = null;
         }
 
-        if (status is null && weaknesses.Count == 0)
+        if (status is null && weaknesses.Count == 0 && !isStoreOnHost)
         {
             return null;
         }

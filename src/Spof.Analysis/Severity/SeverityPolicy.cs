@@ -100,14 +100,19 @@ internal static class SeverityPolicy
         }
 
         return status.IsAddedHarm
-            ? decision.Set(FindingLevel.Error, "the change adds it, and it does harm while nothing is down")
+            ? decision.Set(
+                FindingLevel.Error,
+                "the change adds it, and it does harm while nothing is down, or after one failed call"
+            )
             : decision;
     }
 
-    /// <summary>Returns true for a warning that does harm in normal operation, so that a change must not add it.</summary>
+    /// <summary>Returns true for a warning that a change must not add: it does harm in normal operation, or after one failed call.</summary>
     public static bool IsHarmfulIfAdded(Finding finding)
     {
-        var isHarmful = finding.Rule.IsHarmful || (finding.Rule.IsAboutInstances && !finding.Properties.WorksOnEachInstance);
+        var isHarmful =
+            finding.Rule is { IsHarmful: true } or { Subject: RuleSubject.Outcome }
+            || (finding.Rule.IsAboutInstances && !finding.Properties.WorksOnEachInstance);
 
         // A comparison guards every deployment that may be production, so that guess does not count.
         var guesses = finding.Premises.Where(premise => premise.IsOpen).Select(premise => premise.Kind).Distinct();

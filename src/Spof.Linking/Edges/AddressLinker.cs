@@ -35,6 +35,9 @@ internal sealed record AddressCaller(
 
     /// <summary>The client in the code that uses the address; null for an address from a manifest.</summary>
     public CodeDependency? Client { get; init; }
+
+    /// <summary>The setting beside that of the host that has the port, such as <c>DB_PORT</c>; null if there is none.</summary>
+    public Setting? PortSetting { get; init; }
 }
 
 /// <summary>Resolves host names to components, and records the hosts that cannot be resolved.</summary>

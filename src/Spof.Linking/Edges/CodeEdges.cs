@@ -224,6 +224,7 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         )
         {
             Client = dependency,
+            PortSetting = setting is null ? null : PortCheck.FindPortSetting(setting, configuration),
         };
         if (linker.Link(endpoints, caller, evidenceChain) is not { } linked)
         {

@@ -1,9 +1,11 @@
+using System.Text.RegularExpressions;
 using Spof.Libraries;
+using Spof.Shared;
 
 namespace Spof.Linking;
 
 /// <summary>Finds addresses whose port the server does not offer.</summary>
-internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
+internal sealed partial class PortCheck(TargetGraph graph, HostResolver hosts)
 {
     private readonly Dictionary<(string CallerId, string Concept), ConceptCheck> _failedChecks = [];
 
@@ -13,9 +15,34 @@ internal sealed class PortCheck(TargetGraph graph, HostResolver hosts)
         )
         .ToLookup(exposure => exposure.TargetId, exposure => exposure.Port, StringComparer.Ordinal);
 
+    [GeneratedRegex("(?:host(?:_?name)?|server)$", RegexOptions.IgnoreCase)]
+    private static partial Regex HostKeyEnding { get; }
+
+    /// <summary>Returns the setting <c>Db:Port</c> for <c>Db:Host</c>; null if there is none.</summary>
+    public static Setting? FindPortSetting(Setting host, EffectiveConfiguration configuration) =>
+        HostKeyEnding.IsMatch(host.Key)
+        && configuration.Find(HostKeyEnding.Replace(host.Key, "Port")) is { } port
+        && !configuration.IsDevelopmentDefault(port)
+            ? port
+            : null;
+
     /// <summary>Checks an address that resolves to a declared component.</summary>
     public void CheckAddress(EndpointAddress endpoint, AddressCaller caller, Evidence at)
     {
+        if (endpoint.Port is null && caller.PortSetting is { NonSecretValue: { } value, Evidence: [.., var line] })
+        {
+            (endpoint, at) = (
+                endpoint with
+                {
+                    Port = HostPortParser.ParsePort(value),
+                },
+                line with
+                {
+                    Layer = EvidenceLayer.Config,
+                }
+            );
+        }
+
         if ((endpoint.Port ?? GetDefaultPort(endpoint, caller)) is not { } port)
         {
             return;

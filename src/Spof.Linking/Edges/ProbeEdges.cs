@@ -34,10 +34,20 @@ internal static class ProbeEdges
             return;
         }
 
-        if (container.Probes.FirstOrDefault(probe => probe.IsLiveness) is { } liveness)
-        {
-            graph.ReplaceComponent(graph.FindComponent(component.Id)! with { LivenessPath = liveness.Path });
-        }
+        var unreadChecks =
+            from probe in container.Probes
+            from endpoint in FindProbedEndpoints(probe, program)
+            from call in endpoint.Unknowns
+            where call is { IsInMissingPackage: true, What: UnknownFact.PackageCallSubject }
+            select new UnknownFact(probe.IsLiveness ? "liveness probe" : "readiness probe", call.Reason, probe.At.At);
+        var current = graph.FindComponent(component.Id)!;
+        graph.ReplaceComponent(
+            current with
+            {
+                LivenessPath = container.Probes.FirstOrDefault(probe => probe.IsLiveness)?.Path ?? current.LivenessPath,
+                UnreadProbeChecks = [.. unreadChecks],
+            }
+        );
 
         var routes = program.Entries.Where(RouteGroupSplitter.IsRequestHandler).ToArray();
         var unmatchedProbe = container.Probes.FirstOrDefault(probe => !FindProbedEndpoints(probe, program).Any());

@@ -13,7 +13,7 @@ internal sealed partial class GapContentHasher(ScannedFiles files, string enviro
     private const int HashLength = 8;
 
     private readonly Dictionary<string, string[]> _linesByPath = [];
-    private readonly Dictionary<(string Path, Range Lines), string> _hashesByBlock = [];
+    private readonly Dictionary<(string Path, Range Lines), (string Content, string? MajorVersion)> _hashesByBlock = [];
 
     [GeneratedRegex(@"\b(?:var|local)\.([\w-]+)")]
     private static partial Regex VariableReference { get; }
@@ -23,6 +23,10 @@ internal sealed partial class GapContentHasher(ScannedFiles files, string enviro
 
     [GeneratedRegex(@"(?<![\w./-])[\w./-]+\.(?:ya?ml|json)\b")]
     private static partial Regex FileReference { get; }
+
+    /// <summary>Matches what follows the major part of a version. Before 1.0, the minor part counts as major.</summary>
+    [GeneratedRegex(@"(?<=^[\s-]*(?:version|targetRevision)\s*[:=][\s""'~^>=v]*(?:0\.\d+|[1-9]\d*))\.[\dx*.]+")]
+    private static partial Regex MinorVersion { get; }
 
     /// <summary>Adds the hash to each gap about a deployment file that was not read, or is invalid.</summary>
     public ManifestModel AddHashes(ManifestModel model) =>
@@ -72,12 +76,15 @@ internal sealed partial class GapContentHasher(ScannedFiles files, string enviro
 
         var lines = _linesByPath.GetOrAdd(gap.At.Path, ReadLines);
         var block = gap.IsError ? Range.All : FindBlock(lines, Math.Clamp(gap.At.Line, 1, lines.Length) - 1);
-        return gap with
-        {
-            ContentHash = _hashesByBlock.GetOrAdd((gap.At.Path, block), _ =>
-                HashLines([.. lines[block], .. FindInputs(gap.At.Path, lines[block])])
-            ),
-        };
+        var hashes = _hashesByBlock.GetOrAdd((gap.At.Path, block), _ => HashBlock(gap.At.Path, lines[block]));
+        return gap with { ContentHash = hashes.Content, MajorVersionHash = gap.IsError ? null : hashes.MajorVersion };
+    }
+
+    private (string Content, string? MajorVersion) HashBlock(string path, string[] block)
+    {
+        var inputs = FindInputs(path, block);
+        var general = Array.ConvertAll(block, line => MinorVersion.Replace(line, ".*"));
+        return (HashLines([.. block, .. inputs]), general.SequenceEqual(block) ? null : HashLines([.. general, .. inputs]));
     }
 
     /// <summary>Returns the values of a Helm dependency, or the variables, locals and files that another block uses.</summary>

@@ -31,7 +31,7 @@ public sealed record Baseline(
     public ImmutableArray<string> RetryingClients { get; init; } = [];
 
     /// <summary>
-    /// The <see cref="Gap.ContentHash"/> values. Null for a file of an earlier version, which also lacks the retrying clients,
+    /// The <see cref="Gap.ContentHash"/> and <see cref="Gap.MajorVersionHash"/> values. Null for a file of an earlier version, which also lacks the retrying clients,
     /// the counts of its findings, and possibly the components.
     /// </summary>
     public ImmutableArray<string>? UnreadHashes { get; init; } = [];

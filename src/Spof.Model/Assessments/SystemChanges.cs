@@ -38,6 +38,9 @@ public sealed record SystemChanges
     /// <summary>The paths of the deployment files in which the change adds or edits text that the scan cannot read.</summary>
     public ImmutableArray<string> UnreadEdits { get; init; } = [];
 
+    /// <summary>The paths of the files in which the change only updates an unread dependency within its major version.</summary>
+    public ImmutableArray<string> UnreadUpdates { get; init; } = [];
+
     /// <summary>The reasons why both the result and the baseline are incomplete. They do not fail the gate.</summary>
     public ImmutableArray<KnownGap> KnownGaps { get; init; } = [];
 

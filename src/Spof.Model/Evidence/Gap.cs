@@ -67,6 +67,10 @@ public sealed record Gap(SourcePosition At, string Reason, GapKind Kind = GapKin
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ContentHash { get; init; }
 
+    /// <summary>The <see cref="ContentHash"/> with only the major part of each version; null without a version, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public string? MajorVersionHash { get; init; }
+
     /// <summary>The kind of input that is missing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public GapSubject Subject { get; init; }

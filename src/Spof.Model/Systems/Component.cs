@@ -222,6 +222,10 @@ public sealed record Component
     [JsonIgnore]
     public string? LivenessPath { get; init; }
 
+    /// <summary>The checks behind its probes that are in missing packages; null without a program, or in a result read from a file.</summary>
+    [JsonIgnore]
+    public ImmutableArray<UnknownFact>? UnreadProbeChecks { get; init; }
+
     /// <summary>Returns how its redundancy was established, if it is known.</summary>
     public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();
 

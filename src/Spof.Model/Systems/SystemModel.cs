@@ -280,6 +280,10 @@ public sealed record Dependency
 
     public required DependencyStrength Strength { get; init; }
 
+    /// <summary>True if a failure of the call ends the process.</summary>
+    [JsonIgnore]
+    public bool EndsProcess => CodeDependencyIds.Any(id => id.EndsWith(CodeDependency.CrashIdSuffix, StringComparison.Ordinal));
+
     public AccessModes Access { get; init; } = AccessModes.Both;
 
     public UsagePhases Phase { get; init; } = UsagePhases.Request;

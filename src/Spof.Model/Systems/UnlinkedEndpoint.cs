@@ -115,7 +115,8 @@ public sealed record UnlinkedEndpoint(
 
     private static string FormatLocation(Evidence creation) => $"{Path.GetFileName(creation.At.Path)}:{creation.At.Line}";
 
-    private static string GetProductName(Server server) =>
+    /// <summary>Returns the product of a server, or else its kind, such as "identity provider".</summary>
+    internal static string GetProductName(Server server) =>
         server switch
         {
             { Product: { } product } => product,

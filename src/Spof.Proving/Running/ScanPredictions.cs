@@ -28,7 +28,7 @@ internal sealed class ScanPredictions
     {
         _dependency = dependency;
         var localCalls = plan.Target.Dependencies.RemoveAll(IsCausedByPlatform);
-        var surviving = plan.Target with { Dependencies = localCalls.RemoveAll(IsCrash) };
+        var surviving = plan.Target with { Dependencies = localCalls.RemoveAll(call => call.EndsProcess) };
         _target = expectsCrashes ? plan.Target with { Dependencies = localCalls } : surviving;
         _services = new(_target);
         _databasesWithoutRetries =
@@ -130,7 +130,7 @@ internal sealed class ScanPredictions
             );
         var isUnknown =
             connectsOnFirstUse
-            || GetCalls(program).Any(IsCrash)
+            || GetCalls(program).Any(call => call.EndsProcess)
             || calls.Exists(call => call.Strength == DependencyStrength.Unknown);
         return (isUnknown ? Prediction.Unknown : Prediction.Works, FindClient(program));
     }
@@ -138,7 +138,7 @@ internal sealed class ScanPredictions
     /// <summary>Returns whether a program recovers after its connections were closed, with the client that decides it.</summary>
     public (Prediction Prediction, SourcePosition? At) PredictRecovery(PlannedProgram program)
     {
-        if (GetCalls(program).FirstOrDefault(IsCrash) is { } crash)
+        if (GetCalls(program).FirstOrDefault(call => call.EndsProcess) is { } crash)
         {
             return (Prediction.Fails, crash.Evidence.FirstOrDefault()?.At);
         }
@@ -155,9 +155,6 @@ internal sealed class ScanPredictions
 
     /// <summary>Returns true for the effects of probes, init containers and the like, which a local run does not have.</summary>
     private static bool IsCausedByPlatform(Dependency call) => call.Mechanism is not null || call.Weakness is { IsProbe: true };
-
-    private static bool IsCrash(Dependency call) =>
-        call.CodeDependencyIds.Any(id => id.EndsWith(CodeDependency.CrashIdSuffix, StringComparison.Ordinal));
 
     /// <summary>Predicts an entry that is not in the dependency graph, such as a health check, from its own calls.</summary>
     private static RoutePrediction PredictFromCode(PlannedProgram program, ProgramEntry entry, ProgramEntryDependency? call)

@@ -104,11 +104,6 @@ internal static class ChangeText
                 : "Only the code was analyzed: no deployment was found.";
         }
 
-        if (assessment.Changes?.Broken is [var unreadableInput, ..])
-        {
-            yield return $"Inconclusive: {unreadableInput.At} can no longer be read. {unreadableInput.Reason}";
-        }
-
         if (assessment.System.Gaps.FirstOrDefault(g => g is { IsError: true, Subject: GapSubject.Packages }) is { } failure)
         {
             yield return $"Incomplete: {failure.At}: {failure.Reason}";
@@ -129,7 +124,7 @@ internal static class ChangeText
             yield return $"Once merged, this change relaxes the gate in spof.yml: {string.Join("; ", relaxed)}.";
         }
 
-        if (assessment.Changes?.UnreadEdits is [_, ..] paths)
+        if (assessment is { MinimumCoverage: <= 0, Changes.UnreadEdits: [_, ..] paths })
         {
             yield return $"The change edits deployment files that are not analyzed completely: {Phrases.FormatList(paths, 3)}.";
         }
@@ -155,7 +150,9 @@ internal static class ChangeText
     }
 
     /// <summary>Returns the additional notes that follow the findings, one sentence each.</summary>
-    public static IEnumerable<string> GetRemarks(Assessment assessment)
+    /// <param name="assessment">The result.</param>
+    /// <param name="showsGuesses">True to state the guesses without which the gate might not pass.</param>
+    public static IEnumerable<string> GetRemarks(Assessment assessment, bool showsGuesses = true)
     {
         var newThirdParties = assessment
             .Changes?.Parts.Where(p => p is { Before: null, IsThirdParty: true })
@@ -186,7 +183,12 @@ internal static class ChangeText
         );
         if (changeFinding is not null)
         {
-            yield return $"If the change to '{changeFinding.NodeName}' is intended, repeat this scan with '-o spof.json', and run: {DisplayText.FormatAcceptCommand(changeFinding, assessment.System)}";
+            yield return $"If the change is intended: {DisplayText.FormatAcceptCommand(changeFinding, assessment.System)}";
+        }
+
+        if (assessment.Changes?.UnreadUpdates is [_, ..] updates)
+        {
+            yield return $"{Phrases.FormatList(updates, 3)} updates a dependency within its major version. The new version was not read.";
         }
 
         foreach (var remark in assessment.System.Remarks.Where(remark => !remark.IsStale))
@@ -194,7 +196,7 @@ internal static class ChangeText
             yield return SafeText.MakeSafe($"{remark.At}: {remark.Text.TrimEnd('.')}.", 500);
         }
 
-        foreach (var guess in assessment.System.GuessedAssumptions)
+        foreach (var guess in showsGuesses ? assessment.System.GuessedAssumptions : [])
         {
             yield return guess.Statement;
         }

@@ -25,7 +25,6 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
     private const int MaxSummaryLength = 300_000;
 
     private const int MaxGraphEdges = 40;
-    private const int MaxNamesInQuestion = 6;
 
     private readonly ScanHeadline _headline = new(assessment);
 
@@ -52,16 +51,18 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
                 CommentWhen.Worse => changes.IsWorse,
                 _ => true,
             };
-        output.Write(isDue ? BuildMarkdown(MaxCommentLength) : "");
+        output.Write(isDue ? BuildMarkdown(isComment: true) : "");
     }
 
-    public void WriteSummary(TextWriter output) => output.Write(BuildMarkdown(MaxSummaryLength));
+    public void WriteSummary(TextWriter output) => output.Write(BuildMarkdown(isComment: false));
 
     /// <summary>
     /// Builds the report. Rows and details that exceed the length limit are omitted, and the report notes that.
     /// </summary>
-    private string BuildMarkdown(int maxLength)
+    /// <param name="isComment">True to state each finding once, and to leave the evidence, edits and graphs to the summary.</param>
+    private string BuildMarkdown(bool isComment)
     {
+        var maxLength = isComment ? MaxCommentLength : MaxSummaryLength;
         var markerKey = run.PathPrefix.Length == 0 ? "system" : GraphSlice.CreateKey(run.PathPrefix);
         var text = new StringBuilder($"<!-- spof:{markerKey} -->\n### Single points of failure: {FormatCounts()}\n\n");
         foreach (var warning in ChangeText.GetWarnings(assessment))
@@ -72,18 +73,30 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         var gateIcon = run.ExitCode == 0 ? "✅" : "❌";
         var gate = run.Gate is null ? "" : $"{gateIcon} Gate: {Escape(run.Gate)} · ";
         var footer =
-            string.Concat(ChangeText.GetRemarks(assessment).Select(remark => Escape(remark) + "\n\n"))
-            + $"{gate}coverage {DisplayText.FormatCoverage(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
+            string.Concat(
+                ChangeText
+                    .GetRemarks(assessment, showsGuesses: !isComment || run.ExitCode == 0)
+                    .Select(remark => Escape(remark) + "\n\n")
+            ) + $"{gate}coverage {DisplayText.FormatCoverage(assessment.System.Coverage.Share)} · spof {run.ToolVersion}\n";
         const string TruncationNotice = "The rest does not fit here. See the full report.\n\n";
         var isTruncated = false;
         AppendWhileFits(FormatRisks(), maxLength / 4);
-        AppendWhileFits(FormatFindingRows(), maxLength / 2);
-        AppendWhileFits(FormatDowntimeRows(), maxLength * 2 / 3);
-        AppendWhileFits(FormatChangeGraphs(), maxLength);
-        AppendWhileFits(
-            _reportedChanges.Where(c => c.Kind <= FindingChangeKind.Worse).Select(c => FormatDetails(c.Now!)),
-            maxLength
-        );
+        if (isComment)
+        {
+            AppendWhileFits(FormatFindingRows(FindChangesWithoutBlock()), maxLength);
+            AppendWhileFits(FormatAcceptHint(), maxLength);
+        }
+        else
+        {
+            AppendWhileFits(FormatFindingRows(_reportedChanges), maxLength / 2);
+            AppendWhileFits(FormatDowntimeRows(), maxLength * 2 / 3);
+            AppendWhileFits(FormatChangeGraphs(), maxLength);
+            AppendWhileFits(
+                _reportedChanges.Where(c => c.Kind <= FindingChangeKind.Worse).Select(c => FormatDetails(c.Now!)),
+                maxLength
+            );
+        }
+
         return text.Append(isTruncated ? TruncationNotice : "").Append(footer).ToString();
 
         void AppendWhileFits(IEnumerable<string> pieces, int lengthLimit)
@@ -125,7 +138,7 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         return _headline.FormatSeverityCounts();
     }
 
-    /// <summary>Returns the risks and the open questions. After a comparison, it returns only the risks that are new or worse.</summary>
+    /// <summary>Returns the risks and the dependencies. After a comparison, it returns only the risks that are new or worse.</summary>
     private IEnumerable<string> FormatRisks()
     {
         var shown = _headline.Risks.SelectShown();
@@ -135,13 +148,15 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
             return risks;
         }
 
-        string?[] sentences =
+        var rows = _headline.Dependencies.Rows.ConvertAll(row => Array.ConvertAll([row.Name, row.Loss, row.Redundancy], Escape));
+        string?[] paragraphs =
         [
-            _headline.Risks.DescribeOmitted(shown),
-            .. QuestionText.DescribeAll(assessment, _headline.Questions, MaxNamesInQuestion).Select(question => $"? {question}"),
-            _headline.DescribeUnresolvedCalls(),
+            _headline.Risks.DescribeOmitted(shown) is { } omitted ? Escape(omitted) : null,
+            rows.Count == 0 ? null : FormatTable(DependencyTable.Headers, rows).TrimEnd(),
+            QuestionText.FindDecisive(assessment, _headline.Questions) is { } question ? Escape($"? {question}") : null,
+            _headline.DescribeUnresolvedCalls() is { } calls ? Escape(calls) : null,
         ];
-        return risks.Concat(sentences.OfType<string>().Select(sentence => Escape(sentence) + "\n\n"));
+        return risks.Concat(paragraphs.OfType<string>().Select(paragraph => paragraph + "\n\n"));
     }
 
     private string FormatRisk(Risk risk) =>
@@ -152,12 +167,32 @@ public sealed class MarkdownReport(Assessment assessment, RunContext run)
         + string.Concat(risk.Parts.Select(part => $"> {FormatRisk(part).TrimEnd().Replace("\n", "\n> ")}\n\n"))
         + (risk.Omitted is null ? "" : $"{Escape(risk.Omitted)}\n\n");
 
-    private IEnumerable<string> FormatFindingRows() =>
-        _reportedChanges.Length == 0
+    /// <summary>Returns the changes that no block describes. A block does not say what a failure newly takes down.</summary>
+    private FindingChange[] FindChangesWithoutBlock()
+    {
+        var described = _headline
+            .Risks.SelectShown()
+            .Where(risk => !risk.IsInBaseline)
+            .SelectMany(risk => risk.Findings.Concat(risk.Others), (_, finding) => finding.Fingerprint)
+            .ToHashSet();
+        return Array.FindAll(_reportedChanges, change =>
+            !change.AlsoStops.IsEmpty || !described.Contains(change.Now?.Fingerprint!)
+        );
+    }
+
+    /// <summary>Returns the command that accepts the first new error. A remark has that for a finding about the change itself.</summary>
+    private IEnumerable<string> FormatAcceptHint() =>
+        from finding in _reportedChanges
+            .Where(change => change.Kind <= FindingChangeKind.Worse)
+            .Select(change => change.Now!)
+            .Take(1)
+        where run.ExitCode != 0 && finding.Rule.Subject != RuleSubject.Change
+        select $"To accept it: {FormatCode(DisplayText.FormatAcceptCommand(finding, assessment.System))}\n\n";
+
+    private IEnumerable<string> FormatFindingRows(FindingChange[] changes) =>
+        changes.Length == 0
             ? []
-            : SplitLines(
-                FormatTable(["Severity", "Component", "Finding", "Location"], _reportedChanges.Select(FormatFindingCells))
-            );
+            : SplitLines(FormatTable(["Severity", "Component", "Finding", "Location"], changes.Select(FormatFindingCells)));
 
     private string[] FormatFindingCells(FindingChange change)
     {

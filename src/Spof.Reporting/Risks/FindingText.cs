@@ -5,23 +5,38 @@ namespace Spof.Reporting;
 /// <summary>Provides the sentences about a finding. The terminal, the HTML report, SARIF and the comment share them.</summary>
 internal static class FindingText
 {
-    /// <summary>Returns the problem, its consequence, and the guess on which they depend.</summary>
-    /// <param name="finding">The finding.</param>
-    /// <param name="omitsConsequence">True if the reader has just seen the same consequence.</param>
-    /// <param name="omitsCallPath">True if the reader has just seen the same routes.</param>
-    public static string Describe(Finding finding, bool omitsConsequence = false, bool omitsCallPath = false)
-    {
-        string?[] sentences =
-        [
-            omitsConsequence ? finding.Problem : finding.Statement,
-            omitsCallPath && finding.CallPath is not null ? null : DescribeAffectedRoutes(finding),
+    private const int MaxNamedRoutes = 2;
+
+    /// <summary>Returns the problem, its consequence with an example and its bounds, and the guess on which they depend.</summary>
+    public static string Describe(Finding finding) =>
+        Join(
+            finding.Statement,
+            DescribeAffectedRoutes(finding),
             DescribePossibleLoss(finding.PossibleLoss, finding.Modes is [OperationMode.Start] ? "" : "more "),
             DescribeCondition(finding),
-            finding is { IsAccepted: false, Acceptance: { } expired }
-                ? $"Its acceptance expired on {expired.Until:yyyy-MM-dd}."
-                : null,
-        ];
-        return string.Join(' ', sentences.OfType<string>());
+            DescribeExpiry(finding)
+        );
+
+    /// <summary>Returns the problem and its consequence, with one count. It names routes only if there are at most two.</summary>
+    /// <param name="finding">The finding.</param>
+    /// <param name="loss">What users lose without its server, as the table of dependencies states it; null if that is unknown.</param>
+    public static string Summarize(Finding finding, string? loss)
+    {
+        var hasSeveralCounts =
+            finding is { IsCertainSingleFailure: true, Class: <= FailureClass.ThirdParty, Modes: [OperationMode.Read, ..] }
+            && finding.Services.Count(s => !s.IsWhole) > 1;
+        if (hasSeveralCounts && loss is not null)
+        {
+            return Join(finding.Problem, $"If it fails, users lose {loss}.", DescribeExpiry(finding));
+        }
+
+        var count = finding.CallPath?.EntryCount ?? finding.Services.Sum(service => service.Routes.Length + service.Jobs.Length);
+        var routes = count switch
+        {
+            <= MaxNamedRoutes => DescribeAffectedRoutes(finding),
+            _ => finding.CallPath is null ? null : $"This affects {count} routes or jobs.",
+        };
+        return Join(finding.Statement, routes, DescribeExpiry(finding));
     }
 
     /// <summary>Returns the action as the end of a sentence, such as "add a standby."</summary>
@@ -35,6 +50,13 @@ internal static class FindingText
             : [finding.ChangedLine ?? finding.CheckedInEvidence, .. finding.KeyEvidence];
         return lines.OfType<Evidence>().DistinctBy(line => (line.At.Path, line.At.Line));
     }
+
+    private static string Join(params string?[] sentences) => string.Join(' ', sentences.OfType<string>());
+
+    private static string? DescribeExpiry(Finding finding) =>
+        finding is { IsAccepted: false, Acceptance: { } expired }
+            ? $"Its acceptance expired on {expired.Until:yyyy-MM-dd}."
+            : null;
 
     private static string? DescribeCondition(Finding finding) =>
         finding.Condition switch

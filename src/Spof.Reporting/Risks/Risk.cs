@@ -29,4 +29,26 @@ internal sealed record Risk(List<Finding> Findings, string Text, List<Evidence> 
             { Level: FindingLevel.Error } => "✖",
             _ => "!",
         };
+
+    /// <summary>Returns one sentence that names the <see cref="Others"/> by their rules; null if there are none.</summary>
+    public string? DescribeOthers()
+    {
+        var clauses = Others
+            .GroupBy(finding => finding.RuleId)
+            .OrderBy(same => same.Key != RuleId)
+            .Select(same =>
+            {
+                var names = same.Select(RiskDescriber.GetName).Distinct().ToList();
+                var list = Phrases.FormatList(names, maxShown: 2);
+                if (same.Key != RuleId)
+                {
+                    return $"{RuleBook.Find(same.Key)?.Title} ({list}, {same.Key})";
+                }
+
+                return names.Contains(RiskDescriber.GetName(Findings[0]))
+                    ? Phrases.FormatCount(same.Count(), "more place", "more places")
+                    : list;
+            });
+        return Others.Count == 0 ? null : $"Also: {string.Join("; ", clauses)}.";
+    }
 }

@@ -3,10 +3,12 @@ namespace Spof.Reporting;
 /// <summary>Describes findings with the same cause, and the clients of their servers, as one risk.</summary>
 internal sealed class RiskDescriber(Assessment assessment)
 {
-    private const int MaxNames = 6;
-    private const int MaxListLength = 140;
+    private const int MaxNames = 4;
+    private const int MaxListLength = 64;
     private const int MaxParts = 3;
 
+    private readonly ServerNames _servers = new(assessment);
+    private readonly DependencyTable _table = new(assessment);
     private readonly TargetNames _targets = new(assessment.System);
     private readonly ILookup<string, FailureModeRow> _rowsByFinding = assessment
         .FailureModes.Rows.SelectMany(row => row.GetFingerprints(), (row, fingerprint) => (Row: row, Fingerprint: fingerprint))
@@ -68,63 +70,55 @@ internal sealed class RiskDescriber(Assessment assessment)
 
     private static string FormatFix(Finding finding) => $"Fix: {FindingText.DescribeAction(finding)}";
 
-    /// <summary>Describes a finding. A part of a block leaves out the consequence, the count and the fix that its head states.</summary>
+    /// <summary>Describes a finding. A part of a block leaves out the consequence and the fix that its head states.</summary>
     private Risk DescribeOne(Finding finding, Risk? head)
     {
         var row = _rowsByFinding[finding.Fingerprint].FirstOrDefault();
         var first = head?.Findings[0];
-        var isBelowServer = row?.Failure is not null && row.Failure == first?.Fingerprint && head!.Findings.Count == 1;
-        var text = FindingText.Describe(
-            finding,
-            omitsConsequence: !finding.IsAboutFailure && finding.Consequence == first?.Consequence,
-            omitsCallPath: isBelowServer && finding.CallPath?.EntryCount == CountDown(row!, first!)
-        );
-        var namesServer = finding is { Rule.Subject: RuleSubject.Client, Properties.IsDatabase: true } && !isBelowServer;
-        var server = namesServer && row is { Loss.Kind: not LossKind.Failover } ? $" Its server is '{row.Name}'." : "";
+        var loss = row is { Loss: { Kind: LossKind.Outage, BlocksRestart: false, Certain.Routes: > 0 } }
+            ? _table.DescribeLoss(row)
+            : null;
+        var text =
+            !finding.IsAboutFailure && finding.Consequence == first?.Consequence
+                ? finding.Problem
+                : FindingText.Summarize(finding, loss);
         var owner =
             first is not null && GetOwner(first) != GetOwner(finding) && finding.Rule == first.Rule
                 ? $"In {GetOwner(finding)}: "
                 : "";
         return new(
             [finding],
-            owner + text + server,
+            owner + NameServer(text, row),
             [.. FindingText.GetLines(finding).Take(finding.RuleId == head?.RuleId ? 1 : int.MaxValue)],
             [.. new[] { FormatFix(finding) }.Except(head?.Fixes ?? [])]
         );
-
-        static int? CountDown(FailureModeRow row, Finding failure) =>
-            failure.Services.Any(service => service is { IsWhole: true, Backends: null } && service.ServiceId != failure.NodeId)
-                ? row.Loss.Certain?.Routes + row.Loss.Certain?.Jobs
-                : failure
-                    .Services.Where(service => service.Backends is null)
-                    .Sum(service => service.Routes.Length + service.Jobs.Length);
     }
+
+    /// <summary>Gives the server of a row the name that it has in the table of dependencies.</summary>
+    private string NameServer(string text, FailureModeRow? row) =>
+        row is not null && _servers.Find(row) is { } name
+            ? text.Replace($"'{row.Name}'", $"'{name}'", StringComparison.Ordinal)
+            : text;
 
     /// <summary>Describes clients that lack retries as one decision with one fix, first those that fail the most routes.</summary>
     private Risk DescribeClientsWithoutRetries(List<Finding> findings)
     {
         findings = [.. findings.OrderByDescending(finding => finding.CallPath?.EntryCount)];
-        var namesakes = findings.ToLookup(GetName);
         var (clients, effect) = findings[0].Properties.IsDatabase
             ? ("database clients", "Their queries fail during a failover.")
             : ("clients", "A short outage fails their calls.");
         var actions = findings.Select(FindingText.DescribeAction).Distinct().ToList();
         return new(
             findings,
-            $"{findings.Count} {clients} do not retry: {FormatNames(findings.Select(DescribeWithLoss).Distinct())}. {effect}",
+            $"{findings.Count} {clients} do not retry: {FormatNames(findings.Select(GetUniqueName).Distinct())}. {effect}",
             [.. findings.SelectMany(finding => FindingText.GetLines(finding).Take(1)).DistinctBy(line => line.At).Take(MaxParts)],
             [$"Fix: {(actions is [var only] ? only : "add retries, and repeat a write only if it was not sent.")}"]
         );
 
-        string DescribeWithLoss(Finding finding)
-        {
-            var name = namesakes[GetName(finding)].Any(other => GetOwner(other) != GetOwner(finding))
+        string GetUniqueName(Finding finding) =>
+            findings.Exists(other => GetName(other) == GetName(finding) && GetOwner(other) != GetOwner(finding))
                 ? $"{GetName(finding)} in {GetOwner(finding)}"
                 : GetName(finding);
-            return finding.CallPath is { EntryCount: var count }
-                ? $"{name} ({Phrases.FormatCount(count, "route or job", "routes or jobs")})"
-                : name;
-        }
     }
 
     /// <summary>Describes components whose only problem is that they run one instance in one sentence.</summary>
@@ -132,13 +126,13 @@ internal sealed class RiskDescriber(Assessment assessment)
     {
         var namesakes = findings.ToLookup(finding => finding.NodeName);
         var effect = findings.Exists(finding => finding.Properties.ComponentKind?.IsStore() == true)
-            ? "the routes and jobs that use it are down"
-            : "its routes and jobs are down, and so are their callers";
+            ? "what uses it is down"
+            : "it is down, and so are its callers";
         var byFix = findings.ToLookup(FindingText.DescribeAction);
         var fixes = byFix.Take(MaxParts).Select(same => $"Fix for {FormatNames(same.Select(GetUniqueName))}: {same.Key}");
         return new(
             findings,
-            $"{FormatNames(findings.Select(DescribeWithLoss))} each run 1 instance. If one fails, {effect}.",
+            $"{FormatNames(findings.Select(GetUniqueName))} each run 1 instance. If one fails, {effect}.",
             [.. findings.SelectMany(finding => FindingText.GetLines(finding).Take(1)).DistinctBy(line => line.At).Take(MaxParts)],
             byFix.Count switch
             {
@@ -151,16 +145,11 @@ internal sealed class RiskDescriber(Assessment assessment)
         string GetUniqueName(Finding finding) =>
             namesakes[finding.NodeName].ToList() switch
             {
-                [_] => GetName(finding),
+                [_] => NameServer(GetName(finding), _rowsByFinding[finding.Fingerprint].FirstOrDefault()),
                 var same when same.Count(other => other.TargetId == finding.TargetId) == 1 =>
                     $"{GetName(finding)} in {GetOwner(finding)}",
                 _ => $"'{finding.NodeId}'",
             };
-
-        string DescribeWithLoss(Finding finding) =>
-            _rowsByFinding[finding.Fingerprint].FirstOrDefault() is { Loss.Certain: { Routes: > 0 } or { Jobs: > 0 } } row
-                ? $"{GetUniqueName(finding)} ({row.CountLoss()})"
-                : GetUniqueName(finding);
     }
 
     private string GetOwner(Finding finding) =>

@@ -4,7 +4,7 @@ namespace Spof.Reporting;
 internal sealed class RiskList
 {
     /// <summary>The number of risks that the first screen and the comment describe.</summary>
-    public const int MaxShown = 10;
+    public const int MaxShown = 6;
 
     public RiskList(Assessment assessment)
     {
@@ -37,12 +37,10 @@ internal sealed class RiskList
     public string? DescribeOmitted(List<Risk> shown)
     {
         var omitted = All.Except(shown).ToList();
-        var titles = omitted.Select(risk =>
-            $"{RuleBook.Find(risk.RuleId)?.Title ?? risk.RuleId} ({Phrases.FormatList(risk.Findings.Concat(risk.Others).Select(RiskDescriber.GetName).Distinct(), maxShown: 2)})"
-        );
+        var titles = omitted.Select(risk => $"{RiskDescriber.GetName(risk.Findings[0])} ({risk.RuleId})");
         return omitted.Count == 0
             ? null
-            : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join("; ", titles)}";
+            : $"{Phrases.FormatCount(omitted.Count, "more risk", "more risks")}: {string.Join(", ", titles)}";
     }
 
     /// <summary>Returns the clients of each server, and the parts of each finding, by the fingerprint of that finding.</summary>

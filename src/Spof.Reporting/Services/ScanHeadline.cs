@@ -29,6 +29,9 @@ internal sealed class ScanHeadline
     /// <summary>The <see cref="Findings"/>, grouped by their cause.</summary>
     public RiskList Risks { get; }
 
+    /// <summary>The servers that the system depends on.</summary>
+    public DependencyTable Dependencies => field ??= new(_assessment);
+
     /// <summary>The services that were taken to serve users, such as "web (212 routes)".</summary>
     public ImmutableArray<string> ServedBy => [.. _assessment.FailureModes.Services.Select(service => service.ToString())];
 

@@ -124,8 +124,9 @@ internal static class DisplayText
     public static string FormatAcceptCommand(Finding finding, SystemModel system)
     {
         var source = system.Repositories.IsEmpty ? "" : " --from RESULT";
-        source = finding.Rule.Subject == RuleSubject.Change ? " --from spof.json" : source;
-        return $"spof risk accept {finding.Fingerprint[..8]}{source} --owner WHO --reason WHY --until DATE";
+        source = finding.Rule.Subject == RuleSubject.Change ? " --since BASE" : source;
+        var name = finding.RuleId == Shared.RuleIds.ChangeAddsUnknown ? finding.RuleId : finding.Fingerprint[..8];
+        return $"spof risk accept {name}{source} --owner WHO --reason WHY --until DATE";
     }
 
     /// <summary>Formats a fraction from 0 to 1 as a percentage, rounded down, such as "91%".</summary>

@@ -1,6 +1,6 @@
 namespace Spof.Reporting;
 
-/// <summary>Writes the first screen: the headline, a block for each risk, the open questions, and the state of the scan.</summary>
+/// <summary>Writes the first screen: the headline, a block for each risk, the table of dependencies, and the state of the scan.</summary>
 /// <param name="output">The writer to write to.</param>
 /// <param name="assessment">The analysis result.</param>
 /// <param name="screen">The width and color support of the terminal.</param>
@@ -8,52 +8,78 @@ namespace Spof.Reporting;
 public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, TerminalStyle screen, FollowUpCommands commands)
 {
     private const string Indent = "  ";
-    private const int MaxNamesInQuestion = 3;
+    private const int MaxNames = 3;
 
     /// <summary>The least number of columns in which a quoted line follows its location.</summary>
-    private const int MinQuoteWidth = 60;
+    private const int MinQuoteWidth = 20;
+
+    /// <summary>The height of the screen, including the line of the gate and that of the written files.</summary>
+    private const int MaxLines = 50 - 2;
 
     private readonly ScanHeadline _headline = new(assessment);
 
     public void Write()
     {
         var shown = _headline.Risks.SelectShown();
-        var omitted = _headline.Risks.DescribeOmitted(shown);
-        WriteBlocks([
-            FormatHeader(),
-            .. shown.Select(risk => FormatRisk(risk)),
-            omitted is null ? [] : Wrap("", $"{omitted}. See '{commands.FormatScanCommand("-v", "normal")}'."),
-            shown.Count == 0 ? FormatSafeComponents() : [],
-            FormatQuestions(MaxNamesInQuestion),
+        var (header, table, question) = (FormatHeader(), FormatDependencies(_headline.Dependencies.Rows), FormatQuestion());
+        List<string> status =
+        [
+            .. new ScanStatusText(assessment, screen, commands)
+                .Describe(shown.FirstOrDefault())
+                .SelectMany(text => Wrap("", text)),
+        ];
+        while (shown.Count > 1 && ListBlocks().Where(block => block.Count > 0).Sum(block => block.Count + 1) - 1 > MaxLines)
+        {
+            shown.RemoveAt(shown.Count - 1);
+        }
+
+        WriteBlocks(ListBlocks());
+
+        List<List<string>> ListBlocks() =>
             [
-                .. new ScanStatusText(assessment, screen, commands)
-                    .Describe(shown.FirstOrDefault())
-                    .SelectMany(text => Wrap("", text)),
-            ],
-        ]);
+                header,
+                .. shown.Select(FormatRisk),
+                _headline.Risks.DescribeOmitted(shown) is { } omitted
+                    ? Wrap("", $"{omitted}. See '{commands.FormatScanCommand("-v", "normal")}'.")
+                    : [],
+                shown.Count == 0 ? FormatSafeComponents() : [],
+                table,
+                question,
+                status,
+            ];
     }
 
     /// <summary>Writes only the headline and the first risks.</summary>
-    public void WriteRisks(int count) =>
-        WriteBlocks([FormatHeader(), .. _headline.Risks.All.Take(count).Select(risk => FormatRisk(risk))]);
+    public void WriteRisks(int count) => WriteBlocks([FormatHeader(), .. _headline.Risks.All.Take(count).Select(FormatRisk)]);
 
-    /// <summary>Returns the lines of the open questions. The last one names the command that records the answers.</summary>
-    internal List<string> FormatQuestions(int maxNames)
+    /// <summary>Writes all rows of the table of dependencies, and the question. Each part ends with an empty line.</summary>
+    internal void WriteAllDependencies()
     {
-        var questions = QuestionText.DescribeAll(assessment, _headline.Questions, maxNames);
-        if (_headline.Questions.Any(question => question.Choices.Length > 1))
+        foreach (
+            var block in ((List<string>[])[FormatDependencies(_headline.Dependencies.All), FormatQuestion()]).Where(block =>
+                block.Count > 0
+            )
+        )
         {
-            questions[^1] += $" Answer with '{commands.FormatInitCommand()}'.";
+            WriteBlocks([block]);
+            output.WriteLine();
         }
-
-        return
-        [
-            .. questions
-                .Append(QuestionText.DescribeGuesses(assessment))
-                .OfType<string>()
-                .SelectMany(text => Mark(screen.FormatYellow("?"), text)),
-        ];
     }
+
+    private List<string> FormatDependencies(List<DependencyRow> rows) =>
+        new DependencyTableText(_headline.Dependencies, screen, commands).Format(rows, CanRecordAnswers);
+
+    private bool CanRecordAnswers => _headline.Questions.Any(question => question.Choices.Length > 1);
+
+    private List<string> FormatQuestion() =>
+        QuestionText.FindDecisive(assessment, _headline.Questions) switch
+        {
+            null => [],
+            var text => Mark(
+                screen.FormatYellow("?"),
+                CanRecordAnswers ? $"{text} Answer with '{commands.FormatInitCommand()}'." : text
+            ),
+        };
 
     private void WriteBlocks(List<List<string>> blocks)
     {
@@ -83,14 +109,12 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
     {
         var rows = assessment.FailureModes.Rows.Where(row => row.Status == FailureModeStatus.Safe);
         return rows.Select(row => $"'{row.Name}'").Distinct().ToArray() is [_, ..] names
-            ? Mark(
-                screen.FormatGreen("✓"),
-                $"{Phrases.FormatAll(names, MaxNamesInQuestion)} can lose an instance without an outage."
-            )
+            ? Mark(screen.FormatGreen("✓"), $"{Phrases.FormatAll(names, MaxNames)} can lose an instance without an outage.")
             : [];
     }
 
-    private List<string> FormatRisk(Risk risk, string margin = "")
+    /// <summary>Returns what happens, the line that causes it, and the fix. <c>spof explain</c> has the rest.</summary>
+    private List<string> FormatRisk(Risk risk)
     {
         var symbol = risk switch
         {
@@ -98,46 +122,37 @@ public sealed class ScanSummaryReport(TextWriter output, Assessment assessment, 
             { Level: FindingLevel.Error } => screen.FormatRed(risk.Symbol),
             _ => screen.FormatYellow(risk.Symbol),
         };
-        var indent = margin + Indent;
-        var lines = Mark(symbol, risk.Text, margin);
-        if (WrappedText.GetWidth($"{Wrap(indent, risk.Text)[^1]}{Indent}{risk.RuleId}") > screen.Width)
+        var lines = Mark(symbol, risk.Text);
+        if (WrappedText.GetWidth($"{Wrap(Indent, risk.Text)[^1]}{Indent}{risk.RuleId}") > screen.Width)
         {
-            lines.Add(margin);
+            lines.Add("");
         }
 
         lines[^1] += Indent + screen.FormatFaint(risk.RuleId);
         return
         [
             .. lines,
-            .. risk.Lines.SelectMany(line => FormatQuote(line, indent)),
-            .. risk.Fixes.SelectMany(fix => Wrap(indent, fix)),
-            .. risk.Parts.SelectMany(part => FormatRisk(part, indent)),
-            .. risk.Omitted is null ? [] : Wrap(indent, risk.Omitted),
+            .. risk.Lines.Take(1).Select(FormatQuote),
+            .. risk.Fixes.Take(1).SelectMany(fix => Wrap(Indent, fix)),
+            .. risk.DescribeOthers() is { } others ? Wrap(Indent, others) : [],
         ];
     }
 
     /// <summary>Returns the location and the text of a line. A path is never shortened, so that it stays clickable.</summary>
-    private string[] FormatQuote(Evidence line, string indent)
+    private string FormatQuote(Evidence line)
     {
-        var location = indent + SafeText.MakeSafe(line.At.ToString(), 2000);
+        var location = Indent + SafeText.MakeSafe(line.At.ToString(), 2000);
         var text = SafeText.MakeSafe(line.Text, 2000).Trim();
         var room = screen.Width - WrappedText.GetWidth(location) - Indent.Length;
-        if (text.Length == 0 || room >= Math.Min(WrappedText.GetWidth(text), MinQuoteWidth))
-        {
-            return [$"{screen.FormatFaint(location)}{Indent}{WrappedText.Truncate(text, room)}".TrimEnd()];
-        }
-
-        return
-        [
-            screen.FormatFaint(location),
-            indent + Indent + WrappedText.Truncate(text, screen.Width - indent.Length - Indent.Length),
-        ];
+        return room >= Math.Min(WrappedText.GetWidth(text), MinQuoteWidth)
+            ? $"{screen.FormatFaint(location)}{Indent}{WrappedText.Truncate(text, room)}".TrimEnd()
+            : screen.FormatFaint(location);
     }
 
-    private List<string> Mark(string symbol, string text, string margin = "")
+    private List<string> Mark(string symbol, string text)
     {
-        var lines = Wrap(margin + Indent, text);
-        lines[0] = $"{margin}{symbol} {lines[0].TrimStart()}";
+        var lines = Wrap(Indent, text);
+        lines[0] = $"{symbol} {lines[0].TrimStart()}";
         return lines;
     }
 

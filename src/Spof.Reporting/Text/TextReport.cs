@@ -81,13 +81,7 @@ public sealed class TextReport(
         }
 
         output.WriteLine();
-        var questions = new ScanSummaryReport(output, assessment, _screen, _commands).FormatQuestions(MaxServiceLines);
-        if (questions.Count > 0)
-        {
-            questions.ForEach(output.WriteLine);
-            output.WriteLine();
-        }
-
+        new ScanSummaryReport(output, assessment, _screen, _commands).WriteAllDependencies();
         if (services.Count > 0)
         {
             services.Format(detail >= TextDetail.Detailed ? int.MaxValue : MaxServiceLines).ForEach(output.WriteLine);

@@ -73,9 +73,57 @@ internal sealed class BaselineLoader(
         return new(LoadFile(name));
     }
 
+    /// <summary>
+    /// Loads the base of a gate. A baseline file loses the findings that were resolved before the change, so that they fail the
+    /// gate if they return.
+    /// </summary>
+    /// <inheritdoc cref="LoadFileOrCommitAsync"/>
+    public async Task<BaselineVersion> LoadForGateAsync(string name)
+    {
+        var version = await LoadFileOrCommitAsync(name, fromMergeBase: IsPlainRef(name));
+        var coversRisks =
+            version is { Commit: null, Baseline.Source: null }
+            && version.Baseline.Findings.Any(f => f.Level >= FindingLevel.Warning);
+        if (!coversRisks || PreviousCommit.FindAfter(root, name) is not { } commit)
+        {
+            return version;
+        }
+
+        try
+        {
+            return new(await RemoveResolvedAsync(version.Baseline, await LoadCommitAsync(commit, fromMergeBase: false)));
+        }
+        catch (UserError)
+        {
+            // The file must work without the history, as in a partial clone.
+            return version;
+        }
+    }
+
     /// <inheritdoc cref="GitCommitCopy.Create"/>
     public Task<BaselineVersion> LoadCommitAsync(string reference, bool fromMergeBase) =>
         LoadCommitAsync(reference, fromMergeBase, ignoredPackages: []);
+
+    /// <summary>Only a scan with the packages of a baseline shows that one of its findings is resolved.</summary>
+    private static async Task<Baseline> RemoveResolvedAsync(Baseline baseline, BaselineVersion later)
+    {
+        if (later.Baseline.Source is null)
+        {
+            return baseline;
+        }
+
+        if (!baseline.Packages.FindMissingOnlyIn(later.Baseline.Packages).IsEmpty)
+        {
+            return baseline with
+            {
+                WithoutPackages = baseline.WithoutPackages is { } reduced ? await RemoveResolvedAsync(reduced, later) : null,
+            };
+        }
+
+        var missingBefore = later.Baseline.Packages.FindMissingOnlyIn(baseline.Packages);
+        var comparable = missingBefore.IsEmpty ? later : await later.RescanWithoutPackages!(missingBefore);
+        return BaselineComparison.RemoveResolved(baseline, comparable.Baseline.Source!);
+    }
 
     private async Task<BaselineVersion> LoadCommitAsync(
         string reference,

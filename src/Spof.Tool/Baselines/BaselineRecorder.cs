@@ -45,11 +45,8 @@ internal sealed class BaselineRecorder(Assessment assessment, ScanRequest reques
             return baseline;
         }
 
-        var changes = BaselineComparison.Compare(current, baseline).Changes!;
-        var resolved = changes.Findings.Where(c => c.Kind == FindingChangeKind.Gone).Select(c => c.Before!);
-        return baseline with
+        return BaselineComparison.RemoveResolved(baseline, current) with
         {
-            Findings = [.. baseline.Findings.Except(resolved)],
             Gaps = [.. baseline.Gaps.Intersect(BaselineBuilder.Build(current).Gaps)],
             WithoutPackages = baseline.WithoutPackages is { } withoutPackages ? await PruneAsync(withoutPackages) : null,
         };

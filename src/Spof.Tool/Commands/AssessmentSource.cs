@@ -69,6 +69,35 @@ internal sealed class AssessmentSource(FormatOptions? output = null, Argument? n
     public async Task<Assessment> LoadAsync(ParseResult parsed, TextWriter stderr, CancellationToken cancellationToken) =>
         (await ReadAsync(parsed, stderr, cancellationToken)).Assessment;
 
+    /// <summary>Runs a scan, and compares it as the gate does.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="baseName">A baseline file or a Git ref.</param>
+    /// <param name="stderr">The writer for the progress.</param>
+    /// <param name="cancellationToken">Cancels the scans.</param>
+    /// <exception cref="UserError">A result file is specified too, or the base cannot be loaded.</exception>
+    public async Task<Assessment> CompareAsync(
+        ParseResult parsed,
+        string baseName,
+        TextWriter stderr,
+        CancellationToken cancellationToken
+    )
+    {
+        if (IsStored(parsed))
+        {
+            throw new UserError("--from cannot be used with --since, which requires a new scan.");
+        }
+
+        using var progress = new ProgressLine(stderr, enabled: !Scan.IsSilent(parsed)).Start();
+        var request = CreateScanRequest(parsed) with { Compilations = new() };
+        var baseline = await Scan.CreateBaselineLoader(parsed, request, cancellationToken).LoadForGateAsync(baseName);
+        request = baseline.PrepareGate(request);
+        return await baseline.CompareAsync(
+            await ScanPipeline.RunAsync(request, progress, cancellationToken),
+            request,
+            cancellationToken
+        );
+    }
+
     /// <summary>Loads the assessment for a command that requires a target with running components.</summary>
     /// <exception cref="NothingToAnalyzeException">No selected target has anything to analyze.</exception>
     /// <inheritdoc cref="LoadAsync"/>

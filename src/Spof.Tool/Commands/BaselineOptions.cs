@@ -20,10 +20,9 @@ internal sealed class BaselineOptions(ScanOptions scan)
 
     public Option[] All => [_baseline, _ignore];
 
-    /// <summary>
-    /// Returns true if --since is set, so that the result may depend on more than the scanned files.
-    /// </summary>
-    public bool HasExplicitBaseline(ParseResult parsed) => parsed.GetValue(_baseline) is not null;
+    /// <summary>Returns true if the options or settings select a baseline, so that a commit may be scanned too.</summary>
+    public bool IsUsed(ParseResult parsed, ScanRequest request) =>
+        !parsed.GetValue(_ignore) && (parsed.GetValue(_baseline) ?? request.Settings.BaselinePath) is not null;
 
     /// <summary>Returns true if the text report shows only what changed.</summary>
     public bool ShouldShowNewOnly(ParseResult parsed) =>
@@ -41,9 +40,11 @@ internal sealed class BaselineOptions(ScanOptions scan)
 
         if (parsed.GetValue(_baseline) is { } name)
         {
-            return await baselineLoader.LoadFileOrCommitAsync(name, fromMergeBase: BaselineLoader.IsPlainRef(name));
+            return await baselineLoader.LoadForGateAsync(name);
         }
 
-        return request.Settings.BaselinePath is not null ? new(BaselineLoader.LoadFile(request.BaselineFile)) : null;
+        return request.Settings.BaselinePath is not null
+            ? await baselineLoader.LoadForGateAsync(Path.GetFullPath(request.BaselineFile))
+            : null;
     }
 }

@@ -47,6 +47,7 @@ internal static class FailCommand
             var targetName = parsed.GetValue(source.Scan.TargetOption);
             var system = LoadScaler.ScaleLoads(assessment.System, parsed.GetValue(source.Scan.LoadFactorOption));
             var targets = system.Targets.Where(t => targetName is null || t.Id == targetName || t.Name == targetName).ToArray();
+            nodeNames = NodeSearch.ResolveServerNames(assessment, nodeNames);
             var fixIds = parsed.GetValue(fixes)!;
             var anyTargetHasNodes = false;
             var results = new List<(DeploymentTarget Target, FailureSimulationResult Result)>();

@@ -26,7 +26,10 @@ internal static class FindingSearch
     }
 
     /// <summary>Returns the failure modes that have a name, or that are about the component with that name.</summary>
-    public static List<FailureModeRow> FindRows(Assessment assessment, string name) =>
+    public static List<FailureModeRow> FindRows(Assessment assessment, string name)
+    {
+        var servers = new ServerNames(assessment);
+        return
         [
             .. from target in assessment.System.AnalyzedTargets
             let ids = FailureSimulator.FindNodeIds(target, name).Add(name)
@@ -34,10 +37,12 @@ internal static class FindingSearch
             where row.TargetId == target.Id
             where
                 row.Name == name
+                || servers.Find(row) == name
                 || name.StartsWith($"{row.Name} in ", StringComparison.Ordinal)
                 || row.UnknownIds.Append(row.NodeId).Intersect(ids).Any()
             select row,
         ];
+    }
 
     /// <summary>Matches an entry point such as "shop shop.example.com/orders" by its full name, one word, or its path.</summary>
     private static bool IsEntryPointMatch(string entryPoint, string name) =>

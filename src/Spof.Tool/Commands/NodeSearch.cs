@@ -30,6 +30,20 @@ internal static class NodeSearch
         return nodes.ToImmutable();
     }
 
+    /// <summary>Replaces each name that only the table of dependencies uses with that of its component.</summary>
+    public static string[] ResolveServerNames(Assessment assessment, string[] names)
+    {
+        var servers = new Lazy<ServerNames>(() => new(assessment));
+        return Array.ConvertAll(names, name =>
+            assessment.System.Targets.Any(target => !FailureSimulator.FindNodeIds(target, name).IsEmpty)
+                ? name
+                : assessment
+                    .FailureModes.Rows.Where(row => servers.Value.Find(row) == name)
+                    .Select(row => row.Name)
+                    .FirstOrDefault(name)
+        );
+    }
+
     /// <summary>Creates the error for requested nodes that are unknown or that belong to different targets.</summary>
     public static UserError CreateNotFoundError(IReadOnlyList<DeploymentTarget> targets, IReadOnlyList<string> names)
     {

@@ -54,6 +54,11 @@ internal static class RiskCommand
             DefaultValueFactory = _ => "file",
         }.AcceptOnlyFromAmong("file", "inline");
         var dryRun = new Option<bool>("--dry-run", "-n") { Description = "Show the change without writing it." };
+        var since = new Option<string?>("--since")
+        {
+            HelpName = "ref|file",
+            Description = "Also find the findings about the change since this base, as in 'spof scan'.",
+        };
         var command = new Command("accept", "Accept the risk of one finding")
         {
             id,
@@ -64,6 +69,7 @@ internal static class RiskCommand
             entryPoints,
             where,
             dryRun,
+            since,
         };
         source.AddTo(command);
         command.SetActionWithTimeout(source.Scan.TimeoutOption, stdout, async (parsed, stdout, cancellationToken) =>
@@ -75,11 +81,11 @@ internal static class RiskCommand
             var isInline = parsed.GetValue(where) == "inline";
             var scope = parsed.GetValue(entryPoints) ?? [];
             var expiryDate = ParseExpiryDate(parsed.GetValue(until)!, request);
-            var assessment = await source.LoadAsync(parsed, stderr, cancellationToken);
-            var finding = SelectSingleFinding(
-                FindingSearch.Find(assessment, parsed.GetValue(id)!, source.GetFollowUpCommands(parsed)),
-                parsed.GetValue(id)!
-            );
+            var assessment = parsed.GetValue(since) is { } baseName
+                ? await source.CompareAsync(parsed, baseName, stderr, cancellationToken)
+                : await source.LoadAsync(parsed, stderr, cancellationToken);
+            var findings = SelectFindings(assessment, parsed.GetValue(id)!, source.GetFollowUpCommands(parsed));
+            var finding = findings[0];
             var isMerged = !assessment.System.Repositories.IsEmpty;
             if (isMerged && isInline)
             {
@@ -114,9 +120,8 @@ internal static class RiskCommand
                 );
             }
 
-            var addedText = isInline
-                ? RiskEdits.FormatInlineComment(finding, acceptance)
-                : RiskEdits.FormatRisksFileEntry(finding, acceptance, scope);
+            var entries = findings.ConvertAll(each => RiskEdits.FormatRisksFileEntry(each, acceptance, scope));
+            var addedText = isInline ? RiskEdits.FormatInlineComment(finding, acceptance) : string.Concat(entries);
             var searchRoot = isMerged ? request.Folder : request.Root;
             var file = isInline
                 ? Path.GetFullPath(finding.PrimaryEvidence!.At.Path, request.Folder)
@@ -133,7 +138,7 @@ internal static class RiskCommand
                     text =>
                         isInline
                             ? LineEdits.Insert(text, finding.PrimaryEvidence!.At.Line, addedText)
-                            : RiskEdits.AddEntry(text, addedText),
+                            : entries.Aggregate(text, RiskEdits.AddEntry),
                     async () => (await ReassessAsync()).Findings.Any(f => f.Fingerprint == finding.Fingerprint && f.IsAccepted),
                     failureReason
                 );
@@ -386,6 +391,13 @@ internal static class RiskCommand
     /// Findings about a component of that name are preferred to findings that affect an entry point of that name. Warnings and
     /// errors are preferred to notes.
     /// </remarks>
+    /// <summary>Returns the finding that a name selects. The ID of their rule selects all that make a change inconclusive.</summary>
+    private static List<Finding> SelectFindings(Assessment assessment, string name, FollowUpCommands commands) =>
+        assessment.UnacceptedFindings.Where(f => f.RuleId == Shared.RuleIds.ChangeAddsUnknown && f.RuleId == name).ToList()
+            is [_, ..] all
+            ? all
+            : [SelectSingleFinding(FindingSearch.Find(assessment, name, commands), name)];
+
     private static Finding SelectSingleFinding(Finding[] found, string name)
     {
         // The acceptance of a finding covers its parts.

@@ -120,6 +120,11 @@ internal static class ScanCommand
                     stderr.WriteLine($"spof: The scan reached a limit. {times}");
                 }
 
+                if (!isSilent && reports.FilePaths is [_, ..] paths)
+                {
+                    stderr.WriteLine($"Wrote {SafeText.MakeSafe(Phrases.FormatAll(paths), 2000)}.");
+                }
+
                 if (!isSilent || gate.Code != ExitCode.Passed)
                 {
                     var prefix = gate.Code == ExitCode.NothingToAnalyze ? "spof" : "gate";
@@ -136,12 +141,13 @@ internal static class ScanCommand
                     var request = options.CreateRequest(parsed) with
                     {
                         MaxCutSetOrder = parsed.GetValue(order) ?? AnalysisOptions.Default.MaxOrder,
-                        Compilations =
-                            baselines.HasExplicitBaseline(parsed) || fixScope == ReportFixScope.All
-                                ? new()
-                                : CompilationCache.None,
                     };
-                    progress.Show(baselines.HasExplicitBaseline(parsed) ? "Reading the base version" : ProgressLine.FirstPhase);
+                    var usesBaseline = baselines.IsUsed(parsed, request);
+                    request = request with
+                    {
+                        Compilations = usesBaseline || fixScope == ReportFixScope.All ? new() : CompilationCache.None,
+                    };
+                    progress.Show(usesBaseline ? "Reading the base version" : ProgressLine.FirstPhase);
                     var baseline = resultFile is null ? await baselines.LoadAsync(parsed, request, timeoutToken) : null;
                     request = baseline?.PrepareGate(request) ?? request;
                     var failOnSeverity = parsed.GetValue(failOn) is { } text

@@ -43,6 +43,14 @@ internal sealed class RenderedReports : IDisposable
         }
     }
 
+    /// <summary>The paths of the files that <see cref="Write(TextWriter, TextWriter)"/> writes.</summary>
+    public string[] FilePaths =>
+        [
+            .. _renderedOutputs
+                .Select(output => output.Path)
+                .Where(path => path is not (OutputTarget.Stdout or OutputTarget.Stderr)),
+        ];
+
     /// <summary>Writes each rendered report to its file or console stream.</summary>
     /// <exception cref="UserError">An output could not be written. All other outputs have been written.</exception>
     public void Write(TextWriter stdout, TextWriter stderr)

@@ -54,6 +54,9 @@ internal static class DependencyHealthChecks
         return null;
     }
 
+    /// <summary>Returns true for a method of a health check package whose check calls no other system.</summary>
+    public static bool IsInProcess(string methodName) => InProcessHealthCheckMethods.Contains(methodName);
+
     private static bool IsDependencyCheckThatReportsUnhealthy(IInvocationOperation call)
     {
         var method = call.TargetMethod;
@@ -73,7 +76,7 @@ internal static class DependencyHealthChecks
         }
 
         var isInHealthChecksPackage = method.ContainingAssembly.Name.StartsWith("HealthChecks.", StringComparison.Ordinal);
-        return isInHealthChecksPackage && !InProcessHealthCheckMethods.Contains(method.Name);
+        return isInHealthChecksPackage && !IsInProcess(method.Name);
     }
 
     /// <summary>Returns true unless the failure status is omitted, null or <c>Unhealthy</c>.</summary>

@@ -37,6 +37,12 @@ internal static class ChangeFindings
         }
 
         found.AddRange(new LostProtectionFindings(diff, changes, goneRuleIds).FindAll());
+        return Decide(system, found);
+    }
+
+    /// <summary>Returns the findings about a change, errors first.</summary>
+    public static ImmutableArray<Finding> Decide(SystemModel system, IEnumerable<ChangeFinding> found)
+    {
         var decider = new FindingDecider(system, new([]), others: []);
         return
         [

@@ -14,6 +14,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             .. FindUnknownRedundancy(),
             .. diff.Components.SelectMany(FindMissingObjects),
             .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
+            .. FindUnreadProbeChecks(),
             .. FindNewUnresolvedAddresses(),
             .. FindRemovalsWithUnresolvedCallers(),
             .. FindPartlyStoppedComponents(),
@@ -172,6 +173,25 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             };
         }
     }
+
+    /// <summary>Reports a probe that now runs a check of a missing package, because a restore might show a harmful one.</summary>
+    private IEnumerable<ChangeFinding> FindUnreadProbeChecks() =>
+        from target in diff.Baseline.Source?.System.AnalyzedTargets ?? []
+        from earlier in target.Components
+        where earlier.UnreadProbeChecks is not null
+        join current in diff.Components on (target.Id, earlier.Id) equals (current.Facts.TargetId, current.Facts.Id)
+        let known = earlier.UnreadProbeChecks!.Value.Select(check => (check.What, check.Reason))
+        from check in (current.Component.UnreadProbeChecks ?? []).ExceptBy(known, check => (check.What, check.Reason)).Take(1)
+        select ChangeFinding.Create(
+            RuleIds.ChangeAddsUnknown,
+            current,
+            $"The {check.What} of '{current.Facts.Name}' may now depend on another server: {check.Reason}.",
+            "Restore the packages, and scan again.",
+            [ChangeFinding.CreateEvidence(check.At!)]
+        ) with
+        {
+            FingerprintDiscriminator = check.What,
+        };
 
     private ChangeFinding? FindUnmatchedProject(ComponentState current)
     {

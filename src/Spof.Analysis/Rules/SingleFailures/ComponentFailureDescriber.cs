@@ -229,7 +229,10 @@ internal sealed class ComponentFailureDescriber(TargetIndex index, EvidenceChain
         }
 
         var affected = impacts.All.Select(impact => index.Target.EntryPoints[impact.EntryPoint]).Distinct().ToList();
-        if (failed.Kind == ComponentKind.ThirdParty && IsMarginal(failed, impacts))
+        if (
+            failed is { Kind: ComponentKind.ThirdParty } or { Kind: ComponentKind.Workload, IsExternal: true }
+            && IsMarginal(failed, impacts)
+        )
         {
             return MarginalUse.Reason;
         }

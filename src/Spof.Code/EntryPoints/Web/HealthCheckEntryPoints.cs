@@ -228,6 +228,10 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
         {
             AddRemoteCall(_dependencies.FindCreation(check), check, scope);
         }
+        else if (check is { IsBound: false, TypeArguments.IsEmpty: true, Name: not ("AddCheck" or "AddAsyncCheck" or "Add") })
+        {
+            AddCheckOfMissingPackage(check, scope);
+        }
         else if (check.Callback is { } function && check.TypeArguments.IsEmpty)
         {
             scope.Invoke(function);
@@ -235,6 +239,19 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
         else
         {
             HandlerInvoker.CallWithInjection(RequestPipeline.GetOrCreateTargetObject(check, scope), scope, "CheckHealthAsync");
+        }
+    }
+
+    private static void AddCheckOfMissingPackage(EvaluatedCall check, CallScope scope)
+    {
+        if (!DependencyHealthChecks.IsInProcess(check.Name))
+        {
+            scope.AddPackageCall(
+                CallReason.InMissingPackage(
+                    $"'{check.Name}' belongs to a package that was not found and has no model",
+                    check.Name
+                )
+            );
         }
     }
 
@@ -266,15 +283,16 @@ internal sealed class HealthCheckEntryPoints(WebApplicationModel web)
 
         var addresses = argumentValues.SelectMany(AddressValues.Find).ToList();
         var candidates = _dependencies.ExtractedDependencies.Where(dependency => dependency.Server == server).ToList();
-        if (candidates.Count == 0 && !server.IsWeb && addresses is [{ Value: SpofAnalyzers.Interpreter.Setting setting }, ..])
+        var matches = _dependencies
+            .ExtractedDependencies.Where(dependency => dependency.Server == server || (server.IsWeb && dependency.Server.IsWeb))
+            .Where(dependency => addresses.Exists(address => AddressValues.IsAddressOfDependency(dependency, address.Value)))
+            .ToList();
+        if (candidates.Count + matches.Count == 0 && addresses is [{ Value: SpofAnalyzers.Interpreter.Setting setting }, ..])
         {
             AddRemoteCall(InferredDependencies.Connect(server, check.NameSyntax, _dependencies, () => setting), check, scope);
             return;
         }
 
-        var matches = candidates.FindAll(dependency =>
-            addresses.Exists(address => AddressValues.IsAddressOfDependency(dependency, address.Value))
-        );
         var isCertain =
             matches.Count > 0
             || (!server.IsWeb && candidates.Select(dependency => dependency.Addresses.FirstOrDefault()).Distinct().Count() == 1);

@@ -38,9 +38,12 @@ public sealed class FirstScreenTests
             """
             shop: 1 risk (Kubernetes)
 
-            ✖ 'orders-db' runs 1 instance. If it fails, checkout is down.  SPOF7001
+            ✖ 'PostgreSQL (orders-db)' runs 1 instance. If it fails, checkout is down.  SPOF7001
               deploy/orders-db.yaml:12  replicas: 1
               Fix: run a standby with automatic failover.
+
+            If this is down         Users lose         Redundancy
+            PostgreSQL (orders-db)  calls to checkout  1 instance
 
             Preview edits with 'spof fix', or the details with 'spof explain orders-db'.
 
@@ -84,7 +87,7 @@ public sealed class FirstScreenTests
             []
         );
         var text = Write(WithChangedTarget(WithoutUnknowns(Sample.CreateAssessment()), t => t with { Unlinked = [call] }));
-        Assert.Matches(@"\? .* 'prices' \(maybe 1 service\)", text);
+        Assert.Contains("1 more: 'spof routes'", text, StringComparison.Ordinal);
         Assert.DoesNotContain("no single point of failure", text, StringComparison.Ordinal);
     }
 
@@ -138,22 +141,20 @@ public sealed class FirstScreenTests
         var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. settings, CreateSetting("SPOF7009", 13)])));
 
         Assert.StartsWith("shop: 2 risks", text, StringComparison.Ordinal);
-        Assert.Contains("  ! Problem 2.  SPOF7017", text, StringComparison.Ordinal);
-        Assert.Contains("    Fix: change setting 2.", text, StringComparison.Ordinal);
-        Assert.Contains("  9 more: 'web-4', ", text, StringComparison.Ordinal);
+        Assert.Contains("  Also: 'web-2', 'web-3' and 9 more.", text, StringComparison.Ordinal);
         Assert.Contains("! Problem 13.  SPOF7009", text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Of_more_than_ten_kinds_a_warning_is_cut_and_named()
+    public void Of_more_than_six_kinds_a_warning_is_cut_and_named()
     {
-        var warnings = Enumerable.Range(11, 10).Select(i => CreateSetting($"SPOF70{i}", i));
+        var warnings = Enumerable.Range(11, 6).Select(i => CreateSetting($"SPOF70{i}", i));
         var error = new Finding(CreateSetting("SPOF7060", 21)) { Level = FindingLevel.Error };
 
         var text = Write(WithoutUnknowns(Sample.CreateAssessment([.. warnings, error])));
 
-        Assert.Equal((9, 1), (text.Count('!'), text.Count('✖')));
-        Assert.Matches(@"\n1 more risk: .*\('web-\d+'\)", text);
+        Assert.Equal((5, 1), (text.Count('!'), text.Count('✖')));
+        Assert.Matches(@"\n1 more risk: 'web-\d+' \(SPOF70\d\d\)", text);
     }
 
     private static Finding CreateSetting(string rule, int number) =>

@@ -23,6 +23,9 @@ public sealed class TextReportTests
             Invalid input: deploy/broken.yaml:3: The document is broken
             1 unresolved address: ordrs-db
 
+            If this is down         Users lose         Redundancy
+            PostgreSQL (orders-db)  calls to checkout  1 instance
+
               catalogue  service  no single point of failure
               checkout   service  requires orders-db
 

@@ -362,7 +362,7 @@ public sealed class ChangeGateTests : IDisposable
         var (code, comment, _) = await _shop.ScanAsync("--since", "HEAD", "--format", "comment");
 
         Assert.Equal(4, code);
-        Assert.Contains("not analyzed completely: serverless.yml", comment, StringComparison.Ordinal);
+        Assert.Contains("edits a part of serverless.yml that is not read", comment, StringComparison.Ordinal);
     }
 
     [Fact]

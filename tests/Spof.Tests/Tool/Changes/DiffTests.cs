@@ -104,8 +104,9 @@ public sealed class DiffTests : IDisposable
 
         Assert.Equal(1, code);
         Assert.Contains("| worse warning | **orders-db** | It now also takes down blog.", comment, StringComparison.Ordinal);
-        Assert.Matches(@"\| blog \| [a-z0-9 ]+ a year \| about [a-z0-9 ]+ a year \|", comment);
-        Assert.Contains("n_blog --> n_orders_db", comment, StringComparison.Ordinal);
+        var (_, summary, _) = await _shop.ScanAsync("--baseline", "HEAD", "--format", "md");
+        Assert.Matches(@"\| blog \| [a-z0-9 ]+ a year \| about [a-z0-9 ]+ a year \|", summary);
+        Assert.Contains("n_blog --> n_orders_db", summary, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -141,7 +142,7 @@ public sealed class DiffTests : IDisposable
         await ExternalPrograms.CommitAsync(_shop.Folder);
         _shop.Write("compose.yaml", Stack.Replace("COUNT", "'${COUNT}'", StringComparison.Ordinal));
         var comment = (await _shop.RunOnFolderAsync("diff", "HEAD", "--format", "md")).Out;
-        Assert.Contains("| new warning | **web** | The replica count of", comment, StringComparison.Ordinal);
+        Assert.Contains("! **The replica count of", comment, StringComparison.Ordinal);
         Assert.DoesNotContain("resolved", comment, StringComparison.Ordinal);
     }
 
@@ -279,7 +280,7 @@ public sealed class DiffTests : IDisposable
         _shop.Write("spof.yml", "gate: { baseline: .spof/baseline.json }");
         var (code, text, error) = await _shop.ScanAsync();
         Assert.Equal((0, "gate: passed (fail-on error) compared with the baseline; 1 open question\n"), (code, error));
-        Assert.Contains("= 'orders-db'", text, StringComparison.Ordinal);
+        Assert.Contains("= 'PostgreSQL (orders-db)'", text, StringComparison.Ordinal);
         Assert.Equal(1, (await _shop.ScanAsync("--ignore-baseline")).Code);
 
         _shop.Write(App, ShopFixture.CreateManifestWithWebReplicas(2));

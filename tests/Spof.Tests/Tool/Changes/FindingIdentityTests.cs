@@ -176,7 +176,8 @@ public sealed class FindingIdentityTests
 
     private static async Task<GateOutcome> EvaluateAsync(SmallSystem before, SmallSystem after)
     {
-        var compared = BaselineComparison.Compare(await after.ScanAsync(), BaselineBuilder.Build(await before.ScanAsync()));
-        return QualityGate.Evaluate(compared with { MinimumCoverage = 0 }, FindingLevel.Warning, strict: false).Outcome;
+        var current = await after.ScanAsync() with { MinimumCoverage = 0 };
+        var compared = BaselineComparison.Compare(current, BaselineBuilder.Build(await before.ScanAsync()));
+        return QualityGate.Evaluate(compared, FindingLevel.Warning, strict: false).Outcome;
     }
 }

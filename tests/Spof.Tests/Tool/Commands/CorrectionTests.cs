@@ -48,7 +48,7 @@ public sealed class CorrectionTests : IDisposable
     {
         const string Guess = "no retries come from desk.Platform";
         CreateMailSystem("desk.Platform").WriteTo(_folder, "");
-        Assert.Matches($"This assumes that {Guess}".Replace(" ", @"\s+"), await RunAsync("scan"));
+        Assert.Matches($"Is it true that {Guess}".Replace(" ", @"\s+"), await RunAsync("scan"));
         Assert.Contains($"Is it true that {Guess}?", await RunAsync("doctor"), StringComparison.Ordinal);
 
         await AnswerAsync("mail", Guess, "confirm");

@@ -61,6 +61,6 @@ public sealed class UnknownResultTests : IDisposable
     {
         Deploy($", env: [{{ name: {key}, value: \"{value}\" }}]");
         var (_, text, _) = await _shop.ScanAsync();
-        Assert.Matches($@"\n\? Is there automatic failover for '{host}' \(maybe everything\)", text);
+        Assert.Matches($@"\n.*{host}\)? +maybe everything +unknown\n", text);
     }
 }

@@ -12,29 +12,29 @@ public sealed class FirstScreenPageTests
     private const string End = "```\n<!-- end of first screen -->";
 
     [Theory]
-    [InlineData("README.md", 3)]
+    [InlineData("README.md", 2)]
     [InlineData("src/Spof.Tool/README.md", null)]
     public async Task The_page_shows_the_first_screen_of_the_sample(string name, int? riskCount)
     {
         var assessment = await Scanned.ScanSampleAsync("FragileShop");
+        using var screen = new StringWriter { NewLine = "\n" };
+        new ScanSummaryReport(screen, assessment, TerminalStyle.Plain, FollowUpCommands.Default).Write();
         using var text = new StringWriter { NewLine = "\n" };
-        var report = new ScanSummaryReport(text, assessment, TerminalStyle.Plain, FollowUpCommands.Default);
         text.WriteLine("$ spof scan");
-        if (riskCount is { } count)
-        {
-            report.WriteRisks(count);
-            text.WriteLine("…");
-        }
-        else
-        {
-            report.Write();
-        }
-
+        text.Write(riskCount is { } count ? Shorten(screen.ToString(), count) : screen.ToString());
         text.WriteLine($"gate: {QualityGate.Evaluate(assessment, FindingLevel.Error, strict: false).Reason}");
 
         var path = Checkout.GetPath(name);
         var page = await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken);
         var from = page.IndexOf(Begin, StringComparison.Ordinal) + Begin.Length;
         DocumentationPages.AssertCurrent(path, page[..from] + text + page[page.IndexOf(End, StringComparison.Ordinal)..]);
+    }
+
+    /// <summary>Returns the headline, the first blocks and the table.</summary>
+    private static string Shorten(string screen, int blockCount)
+    {
+        var parts = screen.Split("\n\n");
+        var table = parts.Single(part => part.StartsWith("If this is down", StringComparison.Ordinal));
+        return $"{string.Join("\n\n", parts.Take(1 + blockCount))}\n…\n\n{table}\n\n";
     }
 }

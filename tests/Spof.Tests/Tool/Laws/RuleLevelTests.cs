@@ -111,7 +111,7 @@ public sealed class RuleLevelTests
         var results = JsonNode.Parse(folder.Read("out.sarif"))!["runs"]![0]!["results"]!.AsArray();
         Assert.Equal(level == FindingLevel.None ? [] : [level], own.Select(finding => finding.Level).Distinct());
         Assert.Equal(own.Select(_ => name), results.Where(r => (string?)r!["ruleId"] == rule).Select(r => (string?)r!["level"]));
-        Assert.Equal(level >= FindingLevel.Warning, screen.Contains($" {rule}\n", StringComparison.Ordinal));
+        Assert.Equal(level >= FindingLevel.Warning, System.Text.RegularExpressions.Regex.IsMatch(screen, $@"\s{rule}[\n)]"));
         Assert.Equal(findings.Exists(finding => finding.Level == FindingLevel.Error), code == 1);
     }
 

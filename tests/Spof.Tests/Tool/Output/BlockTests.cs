@@ -110,8 +110,8 @@ public sealed class BlockTests
 
         var screen = (await system.ScanAsync()).GetScreen();
 
-        Assert.Contains("✖ 'db' runs 1 instance. If it fails, desk is down.", screen, StringComparison.Ordinal);
-        Assert.Equal(lacksRetries, screen.Contains("  ! Db does not retry", StringComparison.Ordinal));
+        Assert.Contains("✖ 'SQL Server' runs 1 instance. If it fails, desk is down.", screen, StringComparison.Ordinal);
+        Assert.Equal(lacksRetries, screen.Contains("('Db', SPOF2003)", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -120,8 +120,12 @@ public sealed class BlockTests
         var screen = (await CreateDesk(Register(), Query + Plain).ScanAsync()).GetScreen();
 
         var block = Assert.Single(screen.Split("\n\n"), text => text.Contains("SPOF2003", StringComparison.Ordinal));
-        Assert.StartsWith("✖ 'db' runs 1 instance. If it fails, 1 route of desk is down. That is GET /loans.", block);
-        Assert.Contains("\n  ! Db does not retry", block, StringComparison.Ordinal);
+        Assert.StartsWith("✖ 'PostgreSQL' runs 1 instance. If it fails, 1 route of desk is down. That is GET /loans.", block);
+        Assert.Contains(
+            "\n  Also: Database client does not retry transient faults ('Db', SPOF2003).",
+            block,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("affects", block, StringComparison.Ordinal);
         Assert.DoesNotContain("assumes", block, StringComparison.Ordinal);
     }
@@ -129,23 +133,23 @@ public sealed class BlockTests
     [Theory]
     [InlineData(Query, "", "1 more route may be down.")]
     [InlineData("", "app.Services.GetRequiredService<Db>().Database.Migrate();", "1 route may be down.")]
-    public async Task A_lower_bound_comes_with_its_upper_bound(string route, string startup, string expected)
+    public async Task The_full_text_of_a_lower_bound_has_its_upper_bound(string route, string startup, string expected)
     {
         const string Possible = """
             app.MapGet("/fines", (Db db) => builder.Configuration["Token"] is { Length: > 0 } ? db.Set<object>().Count() : 0);
             """;
 
-        var screen = (await CreateDesk(Register(), route + startup + Possible + Plain).ScanAsync()).GetScreen();
+        var finding = await CreateDesk(Register(), route + startup + Possible + Plain).GetFindingAsync("SPOF7001");
 
-        Assert.Contains(expected, string.Join(' ', screen.Split().Where(word => word.Length > 0)), StringComparison.Ordinal);
+        Assert.Contains(expected, Spof.Reporting.FindingText.Describe(finding!), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_server_without_a_known_caller_is_said_to_have_none()
+    public async Task A_server_without_a_known_caller_has_no_row()
     {
         var screen = (await CreateDesk(Register(), Plain).ScanAsync()).GetScreen();
 
-        Assert.Contains("'db' (no known caller)", screen, StringComparison.Ordinal);
+        Assert.DoesNotContain("If this is down", screen, StringComparison.Ordinal);
     }
 
     [Theory]

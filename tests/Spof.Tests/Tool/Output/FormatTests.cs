@@ -182,9 +182,9 @@ public sealed class FormatTests : IDisposable
         new MarkdownReport(assessment, new("1.0")).WriteSummary(summary);
         LogAnnotationWriter.WriteGitHub(annotations, assessment, new("1.0"));
 
-        Assert.InRange(comment.ToString().Length, 30_000, 60_000);
+        Assert.InRange(comment.ToString().Length, 300, 60_000);
         Assert.InRange(Encoding.UTF8.GetByteCount(summary.ToString()), 60_000, 900 * 1024);
-        Assert.Contains("The rest does not fit here", comment.ToString(), StringComparison.Ordinal);
+        Assert.Contains("The rest does not fit here", summary.ToString(), StringComparison.Ordinal);
         Assert.Equal("::error::4991 more in the summary", annotations.ToString().TrimEnd().Split('\n')[9..].Single());
     }
 

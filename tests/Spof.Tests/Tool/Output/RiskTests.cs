@@ -11,7 +11,7 @@ public sealed class RiskTests
     private const string Connect = """var redis = StackExchange.Redis.ConnectionMultiplexer.Connect("cache");""";
 
     [Fact]
-    public async Task Single_instances_share_a_block_and_keep_their_own_fixes()
+    public async Task Single_instances_share_a_block_whose_fix_names_the_one_that_it_is_for()
     {
         var system = new SmallSystem()
             .AddProgram("desk", "builder.Services.AddAuthentication().AddCookie();", Route)
@@ -26,24 +26,20 @@ public sealed class RiskTests
 
         var screen = await GetScreenAsync(system);
 
-        Assert.Matches(
-            @"✖ 'desk' \(1 route\) and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n  k8s/game.yaml:5  replicas: 1\n",
-            screen
-        );
+        Assert.Matches(@"✖ 'desk' and 'game' each run 1 instance\..*\n  k8s/desk.yaml:5  replicas: 1\n", screen);
         Assert.Contains("Fix for 'desk': move the Data Protection keys", screen, StringComparison.Ordinal);
-        Assert.Contains("Fix for 'game': run two instances", screen, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("", " for 30 s")]
     [InlineData(", periodSeconds: 4", " for 12 s")]
     [InlineData(", periodSeconds: $(PERIOD)", "")]
-    public async Task A_liveness_probe_is_quoted_with_the_check_that_fails_it(string timing, string duration)
+    public async Task A_liveness_probe_is_quoted_with_the_time_until_it_fails(string timing, string duration)
     {
         var screen = await GetScreenAsync(CreateProbedDesk(timing));
 
         Assert.Contains($"! If 'db' is down{duration}, every instance of 'desk' is restarted", screen, StringComparison.Ordinal);
-        Assert.Matches(@"  k8s/desk.yaml:9  \(?livenessProbe: /alive\)?\n +desk/Program.cs:2  ", screen);
+        Assert.Matches(@"  k8s/desk.yaml:9  \(?livenessProbe: /alive\)?\n  Fix", screen);
     }
 
     [Fact]
@@ -83,7 +79,7 @@ public sealed class RiskTests
             .Deploy("cache", 1, image: "redis");
 
         Assert.Matches(
-            "No route is known to require it, but desk cannot start without it.*\n  desk/Program.cs:2  .*Connect.*\n  k8s/cache.yaml:5  replicas: 1",
+            "No route is known to require it, but desk cannot start without it.*\n  desk/Program.cs:2  .*Connect",
             await GetScreenAsync(system)
         );
     }
@@ -107,7 +103,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(system);
 
         Assert.Contains("SPOF2008", screen, StringComparison.Ordinal);
-        Assert.Equal(isOptional, screen.Contains("Only 1 route is known to require 'Redis (cache)'", StringComparison.Ordinal));
+        Assert.True(isOptional == screen.Contains("Only 1 route is known to require 'Redis", StringComparison.Ordinal), screen);
     }
 
     [Theory]
@@ -146,7 +142,7 @@ public sealed class RiskTests
             );
 
         Assert.Matches(
-            "'desk' runs 3 instances, but an update replaces all at once.*\n  k8s/desk.yaml:6  .*Recreate.*\n  k8s/desk.yaml:5  replicas: 3",
+            "'desk' runs 3 instances, but an update replaces all at once.*\n  k8s/desk.yaml:6  .*Recreate",
             await GetScreenAsync(system)
         );
     }
@@ -165,9 +161,9 @@ public sealed class RiskTests
             .Split("\n\n")
             .Single(text => text.Contains("SPOF2003", StringComparison.Ordinal));
 
-        Assert.Equal(hasStandby, block.StartsWith("! 'ha' has a standby, but", StringComparison.Ordinal));
-        Assert.Equal(!hasStandby, block.StartsWith("✖ 'ha' runs 1 instance", StringComparison.Ordinal));
-        Assert.Contains("k8s/Cluster-ha.yaml:4", block, StringComparison.Ordinal);
+        Assert.Equal(hasStandby, block.StartsWith("! 'PostgreSQL (ha)' has a standby, but", StringComparison.Ordinal));
+        Assert.Equal(!hasStandby, block.StartsWith("✖ 'PostgreSQL (ha)' runs 1 instance", StringComparison.Ordinal));
+        Assert.Contains(hasStandby ? "desk/Program.cs:" : "k8s/Cluster-ha.yaml:4", block, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -198,7 +194,7 @@ public sealed class RiskTests
 
         var screen = await GetScreenAsync(system);
 
-        Assert.Matches(@"\n! 2 database clients do not retry: '\w+' \(1 route or job\) and '\w+' \(1 route or job\)", screen);
+        Assert.Matches(@"\n! 2 database clients do not retry: '\w+' and '\w+'\.", screen);
         Assert.Single(screen.Split('\n'), line => line.Contains("Fix:", StringComparison.Ordinal));
     }
 
@@ -278,7 +274,7 @@ public sealed class RiskTests
         var screen = await GetScreenAsync(system);
 
         Assert.Contains($"! {expected} calls", screen, StringComparison.Ordinal);
-        Assert.Matches(@"\? .* failover for '[\w ]+' \(", screen);
+        Assert.DoesNotMatch(@"(?m)^(Sync|Program|typeof)", screen);
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class StoredBaselineTests : IDisposable
 
         Assert.Equal(isSkipped, (await FindSkippedChecksAsync()).Contains("edits of unread files"));
         var (_, text, _) = await RunAsync("diff", _shop[BaselineFile]);
-        Assert.Equal(!isSkipped, text.Contains("The change edits deployment files", StringComparison.Ordinal));
+        Assert.Equal(!isSkipped, text.Contains("The change edits a part of infra/main.tf", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -82,7 +82,7 @@ public sealed class StoredPartTests : IDisposable
 
         var (_, screen, _) = await ShopFixture.RunAsync("scan", "--from", file);
 
-        Assert.Matches(@"\n  ! '\w+' calls 'api.stripe.com' without retries", screen);
+        Assert.Matches(@"Also: [^✖!]*SPOF3001\)", screen);
     }
 
     public void Dispose() => _rates.Dispose();
