@@ -47,6 +47,7 @@ public sealed class FailureSimulationModel
                 .Where(hosted => hosted.Holders.Length > 0),
         ];
         Unreached = [.. target.Unreached];
+        UnreachedClients = [.. UnreachedClient.FindAll(index)];
         var readGraphs = EncodeGraphs(OperationMode.Read);
         Walks =
         [
@@ -96,6 +97,8 @@ public sealed class FailureSimulationModel
 
     /// <inheritdoc cref="DeploymentTarget.Unreached"/>
     public string[] Unreached { get; }
+
+    public UnreachedClient[] UnreachedClients { get; }
 
     /// <summary>The distinct integer arrays that the graphs refer to by index. Most arrays are shared between graphs.</summary>
     public List<int[]> Lists { get; } = [];
@@ -188,4 +191,5 @@ public sealed record MovedLoad(int Component, decimal Load, int[] Alternatives);
 /// <param name="Kinds">For each call, the index of its kind in <paramref name="Ends"/>.</param>
 /// <param name="Ends">For each kind of call, the components that it may reach.</param>
 /// <param name="Programs">For each component, its program. An unresolved call never reaches its caller's program.</param>
-public sealed record UnresolvedCallModel(int[] Callers, int[] Kinds, int[][] Ends, int[] Programs);
+/// <param name="Names">For each call, the name of its address.</param>
+public sealed record UnresolvedCallModel(int[] Callers, int[] Kinds, int[][] Ends, int[] Programs, string[] Names);

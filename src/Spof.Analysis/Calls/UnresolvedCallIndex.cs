@@ -94,7 +94,13 @@ internal sealed class UnresolvedCallIndex
         [
             .. _reachableByKind.Select(isReachable => allComponents.Where(c => isReachable[c]).ToArray()),
         ];
-        return new(_callers, _kindByCall, reachableComponentsByKind, Programs: [.. allComponents.Select(GetProgram)]);
+        return new(
+            _callers,
+            _kindByCall,
+            reachableComponentsByKind,
+            Programs: [.. allComponents.Select(GetProgram)],
+            Names: [.. _calls.Select(call => call.Describe())]
+        );
     }
 
     /// <summary>Returns the unresolved address of a call.</summary>

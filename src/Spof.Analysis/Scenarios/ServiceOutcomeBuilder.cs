@@ -19,7 +19,10 @@ internal sealed class ServiceOutcomeBuilder(
     /// <summary>Returns the state of each service.</summary>
     public ImmutableArray<ServiceOutcome> Create()
     {
-        var unreachedByService = FindUnreachedClients(failedNodes.Ids);
+        var unreachedByService = UnreachedClient
+            .FindAll(index)
+            .Where(client => failedNodes.Ids.Contains(client.ServerId))
+            .ToLookup(client => client.ServiceId, client => client.Reason);
         return
         [
             .. index.Services.Services.Select(service => new ServiceOutcome(
@@ -33,33 +36,6 @@ internal sealed class ServiceOutcomeBuilder(
         outcome.State == RouteState.Up && reasons.FirstOrDefault() is { } reason
             ? new(outcome.Route, RouteState.Unknown) { Condition = reason }
             : outcome;
-
-    /// <summary>Returns, by service ID, the reasons why a failed server may affect a service although none of its routes or jobs calls it.</summary>
-    private ILookup<string, string> FindUnreachedClients(ImmutableArray<string> failedIds)
-    {
-        var unreached =
-            from dependency in index.Target.Dependencies
-            from server in dependency.Targets.Intersect(failedIds)
-            group dependency by (Service: index.Services.GetOwnerId(dependency.From), Server: server) into clients
-            let reason = DescribeClients(clients, index.Services.GetName(clients.Key.Server))
-            where reason is not null
-            select (clients.Key.Service, Reason: reason);
-        return unreached.ToLookup(pair => pair.Service, pair => pair.Reason);
-    }
-
-    private string? DescribeClients(IEnumerable<Dependency> clients, string server)
-    {
-        if (clients.All(client => client is { Callers: ClientCallers.Unresolved, Strength: DependencyStrength.Soft }))
-        {
-            return $"it has a client of {server}, whose callers were not found";
-        }
-
-        return clients.All(IsOfHostedService) ? $"a hosted service requires {server}, and its failure may stop the host" : null;
-
-        bool IsOfHostedService(Dependency client) =>
-            client is { Phase: UsagePhases.Background, Strength: DependencyStrength.Hard, CodeDependencyIds.IsEmpty: false }
-            && index.Services.GetOwnerId(client.From) == client.From;
-    }
 
     private RouteOutcome GetOutcome(Service service, ServiceRoute route) =>
         route.ComponentIds.Select(id => GetOutcome(service, route, index.IndexOf(id))).MaxBy(outcome => outcome.State)!;
@@ -106,7 +82,7 @@ internal sealed class ServiceOutcomeBuilder(
             return new(route, state)
             {
                 ThroughServiceName = FindIntermediateService(service, route, path),
-                Condition = isCertain ? null : DescribeCondition(path, uncertain),
+                Condition = isCertain ? null : DescribeCondition(scenarios[mode], path[0], uncertain),
             };
         }
     }
@@ -125,12 +101,18 @@ internal sealed class ServiceOutcomeBuilder(
             ?.Name;
     }
 
-    private string DescribeCondition(List<int> path, Dependency? uncertain)
+    /// <summary>Names the first thing that is unknown: whether the origin of the failure is down, and then who requires it.</summary>
+    private string DescribeCondition(ModeSimulation scenario, int origin, Dependency? uncertain)
     {
         var services = index.Services;
-        var condition = failedNodes.PossiblyFailed.ContainsKey(path[0]) ? "runs there" : "does not fail over";
+        var name = services.GetName(index.Components[origin].Id);
+        if (failedNodes.PossiblyFailed.ContainsKey(origin) && scenario.GetComponentState(origin).State != EntryPointState.Down)
+        {
+            return $"if {name} runs there";
+        }
+
         return uncertain is null
-            ? $"if {services.GetName(index.Components[path[0]].Id)} {condition}"
+            ? $"if {name} does not fail over"
             : $"if {services.GetName(uncertain.From)} requires {services.GetName(uncertain.Targets[0])}";
     }
 }

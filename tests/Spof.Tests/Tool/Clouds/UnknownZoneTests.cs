@@ -34,7 +34,7 @@ public sealed class UnknownZoneTests
     [InlineData("eu-west-2a")]
     [InlineData("eu-west-2b")]
     public async Task The_only_instance_may_be_in_any_zone_of_its_region(string zone) =>
-        Assert.Matches("may be down +web +if (ledger runs there|web requires ledger)", await FailAsync(zone, database: ""));
+        Assert.Matches("may be down +web +if ledger runs there", await FailAsync(zone, database: ""));
 
     [Theory]
     [InlineData("multi_az = true")]
