@@ -172,13 +172,14 @@ public sealed class DoctorChecks
     private IEnumerable<SystemCheck> CheckUnreadDeployments() =>
         from unread in _system.Gaps.Where(g => g.Deploys is not null)
         group unread by unread.Deploys into format
+        let fileCount = format.GroupBy(g => g.At.Path).Sum(sameFile => sameFile.Max(g => g.Files))
         select new SystemCheck(
             "infrastructure",
             CheckState.Warning,
-            $"{format.Key} deploys all or part of the system. {Phrases.FormatCount(format.Sum(g => g.Files), "file was", "files were")} not read."
+            $"{format.Key} deploys all or part of the system. {Phrases.FormatCount(fileCount, "file was", "files were")} not read."
         )
         {
-            Details = [.. format.Select(DescribeGap)],
+            Details = [.. format.Select(DescribeGap).Distinct()],
             Repair = UnreadFormatAdvice.GetAdvice(
                 format.Key!,
                 format.Select(g => g.FetchCommand).OfType<string>().Distinct().ToList()

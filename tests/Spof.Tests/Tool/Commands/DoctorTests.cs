@@ -98,6 +98,27 @@ public sealed class DoctorTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_with_two_missing_charts_counts_once()
+    {
+        static string FormatApplication(string chart) =>
+            $$"""
+                apiVersion: argoproj.io/v1alpha1
+                kind: Application
+                metadata: { name: {{chart}} }
+                spec:
+                  destination: { namespace: shop }
+                  source: { repoURL: "https://charts.example.com", chart: {{chart}}, targetRevision: 1.0.0 }
+                """;
+        _shop.Write("deploy/charts.yaml", $"{FormatApplication("ledger")}\n---\n{FormatApplication("search")}");
+
+        var (_, text, _) = await RunDoctorAsync();
+
+        Assert.Contains("the chart 'ledger'", text, StringComparison.Ordinal);
+        Assert.Contains("the chart 'search'", text, StringComparison.Ordinal);
+        Assert.Contains("1 file was not read.", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Each_unsupported_deployment_format_is_reported_with_its_fix()
     {
         _shop.Write("infra/Dockerrun.aws.json", "");
