@@ -16,6 +16,9 @@ public sealed record RunContext(
     string PathPrefix = ""
 )
 {
+    /// <summary>The commit that the scanned working tree is based on; null if it is unknown, or if no report shows it.</summary>
+    public string? Commit { get; init; }
+
     /// <summary>Returns the location of a finding, relative to the repository root.</summary>
     internal SourcePosition GetLocation(Finding finding) =>
         (finding.PrimaryEvidence?.At ?? new("spof.yml", 1)).ToRepositoryRelative(PathPrefix);

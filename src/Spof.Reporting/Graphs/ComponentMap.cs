@@ -13,11 +13,13 @@ internal sealed class ComponentMap
     private readonly Dictionary<string, int> _indexesById;
     private readonly ILookup<string, Dependency> _dependenciesByCaller;
 
-    public ComponentMap(DeploymentTarget target)
+    /// <param name="target">The deployment.</param>
+    /// <param name="keptIds">The IDs of hosts to show even if no call is known to use them.</param>
+    public ComponentMap(DeploymentTarget target, IEnumerable<string>? keptIds = null)
     {
         _components = target.Components.ToDictionary(c => c.Id);
         _dependenciesByCaller = target.Dependencies.ToLookup(d => d.From);
-        var unusedIds = UnusedSettings.FindHosts(target).Select(host => host.Id);
+        var unusedIds = UnusedSettings.FindHosts(target).Select(host => host.Id).Except(keptIds ?? []);
         Components = [.. target.Components.Where(c => c.Kind != ComponentKind.Route).ExceptBy(unusedIds, c => c.Id)];
         _indexesById = Components.Index().ToDictionary(p => p.Item.Id, p => p.Index);
         Edges =
@@ -27,7 +29,7 @@ internal sealed class ComponentMap
             from caller in FindCallers(dependency)
             from called in dependency.Targets.SelectMany(id => FindReceivers(id, []))
             where caller != called
-            group GetEdgeStrength(dependency) by (caller, called) into strengths
+            group GetEdgeStrength(dependency.Phase, dependency.Strength) by (caller, called) into strengths
             select new ComponentMapEdge(strengths.Key.caller, strengths.Key.called, strengths.Max()),
         ];
     }
@@ -59,8 +61,9 @@ internal sealed class ComponentMap
         return reached;
     }
 
-    private static DependencyStrength GetEdgeStrength(Dependency dependency) =>
-        dependency.Phase == UsagePhases.Startup ? DependencyStrength.Soft : dependency.Strength;
+    /// <summary>Returns the strength with which a use is drawn.</summary>
+    public static DependencyStrength GetEdgeStrength(UsagePhases phase, DependencyStrength strength) =>
+        phase == UsagePhases.Startup ? DependencyStrength.Soft : strength;
 
     /// <summary>
     /// Returns the indexes of the callers of a dependency. The caller of a proxied route's backend is the proxy.

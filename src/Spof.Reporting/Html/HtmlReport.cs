@@ -18,19 +18,28 @@ public static partial class HtmlReport
     [
         "simulation.js",
         "elements.js",
+        "place.js",
+        "answers.js",
         "sections.js",
         "impact.js",
+        "scene.js",
         "map.js",
+        "selection-panel.js",
+        "impact-panel.js",
+        "domain-table.js",
         "map-view.js",
+        "dependency-table.js",
+        "evidence.js",
         "risks-view.js",
         "estimates-view.js",
+        "print-view.js",
         "page.js",
     ];
 
     /// <summary>Writes the page.</summary>
     /// <param name="output">The writer to write to.</param>
     /// <param name="assessment">The analysis result.</param>
-    /// <param name="run">The version of the tool, and the folder to which the paths of a diff are relative.</param>
+    /// <param name="run">The version of the tool, the commit, and the folder to which the paths of a diff are relative.</param>
     public static void Write(TextWriter output, Assessment assessment, RunContext run)
     {
         var script = string.Concat(Scripts.Select(ReadResource));
@@ -60,17 +69,21 @@ public static partial class HtmlReport
     private static PageData CreateData(Assessment assessment, RunContext run)
     {
         var headline = new ScanHeadline(assessment);
+        var names = new PageNames(assessment);
+        var table = new PageDependencyBuilder(assessment, headline);
         var about = new PageAboutBuilder(assessment, headline);
         return new(
             Phrases.Capitalize($"{headline}."),
             about.DescribeLead(),
-            new PageRiskBuilder(assessment, run.PathPrefix).Build(headline.Risks),
+            about.DescribeSources(run.Commit),
+            table.Build(),
+            new PageRiskBuilder(assessment, names, run.PathPrefix).Build(headline.Risks, table),
             [
                 .. assessment.System.AnalyzedTargets.Select(target =>
-                    new PageTargetBuilder(assessment, target).Build(headline.Risks)
+                    new PageTargetBuilder(assessment, headline, target, names).Build()
                 ),
             ],
-            about.Build(run.ToolVersion)
+            about.Build(run.ToolVersion, table.Questions)
         );
     }
 

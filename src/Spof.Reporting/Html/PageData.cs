@@ -5,10 +5,34 @@ using Spof.Analysis;
 namespace Spof.Reporting;
 
 /// <summary>Holds the content of the HTML report. <c>page.d.ts</c> describes the same records for the scripts.</summary>
-internal sealed record PageData(string Headline, string Lead, PageRisks Risks, PageTarget[] Targets, PageSection[] About);
+internal sealed record PageData(
+    string Headline,
+    string Lead,
+    string Sources,
+    PageDependencies Dependencies,
+    PageRisks Risks,
+    PageTarget[] Targets,
+    PageSection[] About
+);
 
-/// <summary>Holds the risks and then the notes of all deployments. <c>NoteCount</c> includes the notes that do not fit.</summary>
-internal sealed record PageRisks(PageRisk[] Items, int NoteCount);
+/// <summary>Holds the table of dependencies. The first <c>ShownCount</c> rows are those of the terminal.</summary>
+internal sealed record PageDependencies(string[] Head, PageDependency[] Rows, int ShownCount, int OmittedCount);
+
+/// <summary>Holds a <see cref="DependencyRow"/>. <c>Nodes</c> are the IDs of what fails in its simulation.</summary>
+internal sealed record PageDependency(
+    string Name,
+    string Loss,
+    string Redundancy,
+    int Target,
+    string[] Nodes,
+    PageQuestion? Question
+);
+
+/// <summary>
+/// Holds the risks and then the notes of all deployments. <c>NoteCount</c> includes the notes that do not fit. <c>Unlisted</c>
+/// are the notes that the table of dependencies replaces; they remain in the evidence of their component.
+/// </summary>
+internal sealed record PageRisks(PageRisk[] Items, int NoteCount, PageFinding[] Unlisted);
 
 /// <summary>Holds a risk or a note. <c>FindingCount</c> includes the findings that do not fit.</summary>
 internal sealed record PageRisk(PageBlock Block, PageFinding[] Findings, int FindingCount);
@@ -26,8 +50,9 @@ internal sealed record PageBlock(
 );
 
 /// <summary>
-/// Holds a finding. <c>Target</c> is an index in <see cref="PageData.Targets"/>, or -1 if it has none. <c>Services</c> are the
-/// names to filter by, and <c>Impacts</c> the affected routes of each service.
+/// Holds a finding. <c>Target</c> is an index in <see cref="PageData.Targets"/>, or -1 if it has none. <c>Node</c> is its
+/// subject, and <c>Nodes</c> are all that have it in their evidence. <c>Services</c> are the names to filter by, and
+/// <c>Impacts</c> the affected routes of each service.
 /// </summary>
 internal sealed record PageFinding(
     string Rule,
@@ -35,6 +60,7 @@ internal sealed record PageFinding(
     string Level,
     int Target,
     string Node,
+    string[] Nodes,
     string Name,
     bool IsAboutOneInstance,
     string Message,
@@ -44,6 +70,7 @@ internal sealed record PageFinding(
     PageEvidence[] Chain,
     string Fix,
     PageEdit? Edit,
+    string? FixCommand,
     string Basis,
     string Accept
 );
@@ -69,39 +96,40 @@ internal sealed record PageTarget(
     PageSection[] Estimates
 );
 
-/// <summary>
-/// Holds a component of the diagram. <c>What</c> is its description, and <c>Whose</c> its repository and owner. <c>Level</c> is
-/// the highest severity of its single point of failure findings. <c>Shares</c> counts its instances in the most specific
-/// failure domains that the manifests name, such as hosts rather than zones.
-/// </summary>
-internal sealed record PageComponent(
-    string Id,
-    string Name,
-    string Kind,
-    string What,
-    int? Instances,
-    string? Level,
-    DomainShare[] Shares,
-    string? Whose
-);
+/// <summary>Holds a component of the diagram. <c>What</c> is its description, and <c>Unknowns</c> has a line for each unknown fact.</summary>
+internal sealed record PageComponent(string Id, string Name, string Kind, string What, string[] Unknowns)
+{
+    public int? Instances { get; init; }
+
+    /// <summary>The highest severity of its single point of failure findings.</summary>
+    public string? Level { get; init; }
+
+    /// <summary>Its instances in the most specific failure domains that the manifests name, such as hosts rather than zones.</summary>
+    public DomainShare[] Shares { get; init; } = [];
+
+    /// <summary>Its repository and owner.</summary>
+    public string? Whose { get; init; }
+
+    /// <summary>True for a server that is not in the model, because its address is unresolved.</summary>
+    public bool IsUnresolved { get; init; }
+}
 
 internal sealed record PageDomain(string Id, string Name, string Kind, string? Parent, string? Level);
 
 internal sealed record PageService(string Id, string Name, PageRoute[] Routes);
 
-/// <summary>Holds a route, with the model indexes of its components.</summary>
-internal sealed record PageRoute(string Name, int[] Components);
+/// <summary>
+/// Holds a route, with the model indexes of its components. <c>Noun</c> is "route" or "job", or null if reports do not count it.
+/// <c>StatesWithout</c> is its state without each server whose address is unresolved.
+/// </summary>
+internal sealed record PageRoute(string Name, string? Noun, int[] Components, Dictionary<string, RouteState>? StatesWithout);
 
 /// <summary>Holds one line for each caller of a component: how long it waits for a response, and how it recovers.</summary>
 internal sealed record PageCallers(string[] Waits, string[] Recoveries);
 
-/// <summary>Holds a recommended change. <c>Id</c> is set if it has an estimate, and <c>Model</c> if the page can simulate it.</summary>
-internal sealed record PageFix(string Node, string Name, string Text, string Gain, string Cost)
+/// <summary>Holds a recommended change. <c>Model</c> is set if the page can simulate it.</summary>
+internal sealed record PageFix(string Id, string Node, string Name, string Text, string Caution, string Gain, string Cost)
 {
-    public string? Id { get; init; }
-
-    public string? Caution { get; init; }
-
     public FailureSimulationModel? Model { get; init; }
 }
 
@@ -114,6 +142,9 @@ internal sealed record PageSection(string Title, params string[] Paragraphs)
     public PageTable? Table { get; init; }
 
     public PageItem[] Items { get; init; } = [];
+
+    /// <summary>True if the printed report has it.</summary>
+    public bool IsPrinted { get; init; }
 
     /// <summary>Returns the first lines, and a last one that counts the others.</summary>
     public static string[] Limit(IEnumerable<string> lines)
@@ -132,10 +163,24 @@ internal sealed record PageTable(string[] Head, string[][] Rows, int RowCount)
 }
 
 /// <summary>Holds a check or a question. The tone is a CSS class.</summary>
-internal sealed record PageItem(string Tone, string Title, string? Text, string[] Details, PageAnswer[] Answers);
+internal sealed record PageItem(string Tone, string Title, string? Text, string[] Details, PageQuestion? Question = null);
 
-/// <summary>Holds an answer, and the lines of <c>spof.yml</c> that record it.</summary>
-internal sealed record PageAnswer(string Text, string[] Lines);
+/// <summary>Holds a question with the answers that <c>spof.yml</c> can record.</summary>
+internal sealed record PageQuestion(string Text, bool AllowsSeveral, PageAnswer[] Answers)
+{
+    /// <summary>Returns null if there is no question, or no such answer.</summary>
+    public static PageQuestion? Create(Question? question) =>
+        question?.Choices.RemoveAll(choice => choice.Settings.IsEmpty) is [_, ..] choices
+            ? new(
+                question.Text,
+                question.AllowsSeveral,
+                [.. choices.Select(c => new PageAnswer(c.Text, c.IsDefault, [.. c.Settings]))]
+            )
+            : null;
+}
+
+/// <summary>Holds an answer, and the entries of <c>spof.yml</c> that record it.</summary>
+internal sealed record PageAnswer(string Text, bool IsDefault, SettingEntry[] Settings);
 
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -3,33 +3,48 @@ using Spof.Analysis;
 namespace Spof.Reporting;
 
 /// <summary>Builds the view "Estimates" of one deployment: the cost and gain of fixes, downtime and load.</summary>
-internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarget target)
+/// <param name="assessment">The analysis result.</param>
+/// <param name="target">The deployment.</param>
+/// <param name="renamed">The same deployment with the names of the page.</param>
+internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarget target, DeploymentTarget renamed)
 {
     /// <summary>The maximum total number of components in the models of the fixes. Each simulated fix needs its own model.</summary>
     private const int MaxComponentsInFixModels = 3000;
 
     private const int MaxListedNames = 12;
 
-    private readonly ChangeEffectText _effects = new(target);
+    private readonly ChangeEffectText _effects = new(renamed);
+    private readonly ServiceMap _services = new(renamed);
     private readonly TargetAssessment? _results = assessment.Targets.FirstOrDefault(results => results.TargetId == target.Id);
 
-    /// <summary>Returns the fixes in the order of the risks. A risk whose fix was not simulated has a row too.</summary>
+    /// <summary>The estimates of the services, by whether their downtime is known.</summary>
+    private ILookup<bool, ServiceEstimate> EstimatesByKnown =>
+        field ??= (
+            _results?.Availability is { } availability ? WorstCaseAvailability.EstimateByService(renamed, availability) : []
+        ).ToLookup(service => Array.TrueForAll(service.Modes, estimate => estimate.Percent is not null));
+
+    /// <summary>The IDs of the entry points of the services whose downtime is known.</summary>
+    private HashSet<string> KnownEntryPointIds =>
+        field ??= [
+            .. renamed.EntryPoints.Join(EstimatesByKnown[true], _services.GetLabel, known => known.Name, (entry, _) => entry.Id),
+        ];
+
+    /// <summary>Returns the simulated fixes in the order of the risks.</summary>
     public PageFix[] BuildFixes(RiskList risks)
     {
         var estimated = (_results?.Advice ?? []).Select(DescribeFix).ToList();
         var byNode = estimated.ToLookup(fix => fix.Node);
-        var ofRisks =
-            from risk in risks.All
-            let findings = risk.Findings.Concat(risk.Others).Where(f => (f.TargetId ?? target.Id) == target.Id).ToList()
-            where findings.Count > 0
-            let first = findings[0]
-            let unestimated = new PageFix(first.NodeId, first.NodeName, first.Remedy.GetAction(), Gain: "Not estimated", Cost: "")
-            from fix in findings.SelectMany(finding => byNode[finding.NodeId]).DefaultIfEmpty(unestimated)
-            select fix;
-        return [.. ofRisks.Union(estimated)];
+        return [.. risks.All.SelectMany(ListFindings).SelectMany(finding => byNode[finding.NodeId]).Union(estimated)];
     }
 
-    public PageSection[] BuildSections() => [CreateDowntimeSection(), CreateLoadSection(), CreateInputSection()];
+    /// <summary>Returns the sections that have figures, and a last one that says what has none.</summary>
+    public PageSection[] BuildSections(RiskList risks)
+    {
+        PageSection[] downtime = EstimatesByKnown.Contains(true) ? [CreateDowntimeSection(), CreateInputSection()] : [];
+        var known = downtime.Append(CreateLoadSection()).Where(section => section.Table is not null);
+        string[] gaps = [.. DescribeUnknownDowntime(), .. DescribeUnknownLoad(), .. DescribeUnestimatedFixes(risks)];
+        return gaps.Length == 0 ? [.. known] : [.. known, new("Not estimated", PageSection.Limit(gaps))];
+    }
 
     private static string DescribeOutcome(SurvivorLoad afterFailure) =>
         afterFailure.Verdict switch
@@ -47,33 +62,61 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
                 + (estimatedPercent < slo ? ", missed" : "")
             : "no SLO";
 
+    private IEnumerable<Finding> ListFindings(Risk risk) =>
+        risk.Findings.Concat(risk.Others).Where(finding => (finding.TargetId ?? target.Id) == target.Id);
+
+    private IEnumerable<string> DescribeUnknownDowntime() =>
+        from service in EstimatesByKnown[false]
+        group service.Name by service.Modes.First(estimate => estimate.Percent is null).InexactReason into names
+        select $"The downtime of {Phrases.FormatList(names, MaxListedNames)} is unknown: {names.Key}.";
+
+    private string[] DescribeUnknownLoad()
+    {
+        const string Hint = "It is known if spof.yml sets a capacity, or an autoscaler has a target.";
+        var groups = _results?.Capacity?.Groups ?? [];
+        var names = groups.Where(load => load.Utilisation is null).Select(load => _effects.GetName(load.ComponentId)).ToList();
+        if (names.Count == groups.Length)
+        {
+            return [$"The load after a failure is unknown. {Hint}"];
+        }
+
+        return names.Count == 0 ? [] : [$"The load of {Phrases.FormatList(names, MaxListedNames)} is unknown. {Hint}"];
+    }
+
+    private string[] DescribeUnestimatedFixes(RiskList risks)
+    {
+        var estimatedIds = (_results?.Advice ?? []).Select(fix => fix.NodeId).ToHashSet();
+        var ranks = (
+            from risk in risks.All.Index()
+            let findings = ListFindings(risk.Item).ToList()
+            where findings.Count > 0 && !findings.Exists(finding => estimatedIds.Contains(finding.NodeId))
+            select $"{risk.Index + 1}"
+        ).ToList();
+        var noun = ranks.Count == 1 ? "risk" : "risks";
+        return ranks.Count == 0 ? [] : [$"The gain of a fix is unknown for {noun} {Phrases.FormatList(ranks, MaxListedNames)}."];
+    }
+
     private PageFix DescribeFix(Advice fix, int rank)
     {
         var survivors = ChangeEffectText.DescribeSurvivors(fix) is { } text
             ? $"Then {text}."
             : "Then startup no longer depends on it.";
-        var savings = fix.Effect.Gains.IsEmpty ? "" : $" Saves {_effects.DescribeSavings(fix.Effect, 2)}.";
+        var gains = fix.Effect.Gains.RemoveAll(gain => !KnownEntryPointIds.Contains(gain.EntryPointId));
+        var savings = gains.IsEmpty ? "" : $" Saves {_effects.DescribeSavings(fix.Effect with { Gains = gains }, 2)}.";
         var cost = $"{fix.Effect.Cost:0.##} {(fix.Effect.Cost == 1 ? "unit" : "units")}";
         var canSimulate = (rank + 1) * target.Components.Length <= MaxComponentsInFixModels;
-        return new(fix.NodeId, _effects.GetName(fix.NodeId), fix.Text, survivors + savings, cost)
+        return new(fix.Id, fix.NodeId, _effects.GetName(fix.NodeId), fix.Text, fix.Caution, survivors + savings, cost)
         {
-            Id = fix.Id,
-            Caution = fix.Caution,
             Model = canSimulate ? new FailureSimulationModel(assessment.System, target, fix.Id) : null,
         };
     }
 
     private PageSection CreateDowntimeSection()
     {
-        var services = new ServiceMap(target);
-        var estimates = _results?.Availability is { } availability
-            ? WorstCaseAvailability.EstimateByService(target, availability)
-            : [];
-
         // Reads and writes of a service share a row if they look the same.
         var rows =
-            from service in estimates
-            let owner = services.FindByComponentId(service.EntryPoint.ComponentId)?.Name ?? service.Name
+            from service in EstimatesByKnown[true]
+            let owner = _services.FindByComponentId(service.EntryPoint.ComponentId)?.Name ?? service.Name
             let name = owner == service.Name ? owner : $"{owner}: entry point '{service.Name}'"
             from same in service.Modes.GroupBy(
                 estimate => DescribeDowntime(estimate, service.EntryPoint),
@@ -96,9 +139,8 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
         EntryPoint entryPoint
     )
     {
-        var downtime = estimate.Percent is { } percent
-            ? DowntimeFormatter.Format(EntryPointAvailability.GetDowntimeMinutesPerYear(percent), estimate.IsStated)
-            : "unknown: " + estimate.InexactReason;
+        var minutes = EntryPointAvailability.GetDowntimeMinutesPerYear(estimate.Percent!.Value);
+        var downtime = DowntimeFormatter.Format(minutes, estimate.IsStated);
         var causes = estimate
             .Shares.Take(3)
             .Select(share => _effects.GetName(share.NodeId) + (estimate.IsStated ? $" ({share.Criticality * 100:0}%)" : ""));
@@ -107,9 +149,9 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
 
     private PageSection CreateLoadSection()
     {
-        var byKnown = (_results?.Capacity?.Groups ?? []).ToLookup(load => load.Utilisation is not null);
         var rows =
-            from load in byKnown[true]
+            from load in _results?.Capacity?.Groups ?? []
+            where load.Utilisation is not null
             orderby load.Margin ?? decimal.MaxValue
             from afterFailure in load.Losses
             select new[]
@@ -120,9 +162,7 @@ internal sealed class PageEstimateBuilder(Assessment assessment, DeploymentTarge
                 FormatLoad(afterFailure.Utilisation),
                 DescribeOutcome(afterFailure),
             };
-        var unknown = Phrases.FormatList(byKnown[false].Select(load => _effects.GetName(load.ComponentId)), MaxListedNames);
-        var note = "Load is a share of the capacity. It is known if spof.yml sets a capacity, or an autoscaler has a target.";
-        return new("Load after a failure", unknown.Length == 0 ? [note] : [note, $"It is unknown for {unknown}."])
+        return new("Load after a failure", "Load is a share of the capacity.")
         {
             Table = PageTable.Create(["Component", "Load today", "Failure", "Load after", "Result"], rows),
         };

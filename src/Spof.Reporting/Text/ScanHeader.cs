@@ -65,7 +65,8 @@ internal sealed class ScanHeader(Assessment assessment, TerminalStyle screen, bo
         !_system.HasProductionDeployment
         && !_system.Gaps.Any(gap => gap is { IsError: true, Deploys: not null } or { IsInternalError: true });
 
-    private string[] GetSources()
+    /// <summary>Returns the analyzed deployments, or else the number of repositories or projects.</summary>
+    public string[] GetSources()
     {
         if (!_system.Repositories.IsEmpty)
         {

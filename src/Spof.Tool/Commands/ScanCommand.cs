@@ -182,7 +182,13 @@ internal static class ScanCommand
                         gateResult.Reason,
                         failOnSeverity,
                         request.FolderPathPrefix
-                    );
+                    )
+                    {
+                        Commit =
+                            resultFile is null && targets.Any(t => t.Format == OutputFormat.Html)
+                                ? Git.GetHeadCommit(request.Root)
+                                : null,
+                    };
                     return (new RenderedReports(assessment, runContext, style, targets, GetScreen), gateResult);
                 }
 

@@ -1,6 +1,6 @@
 // Helpers that create DOM elements. Strings are always inserted as text nodes, so a scanned name cannot inject markup.
 
-const getById = id => document.getElementById(id);
+const getById = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 function populateElement(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
@@ -9,6 +9,12 @@ function populateElement(element, attributes, children) {
   }
   element.append(...children.flat(Infinity).filter(child => child));
   return element;
+}
+
+/** Replaces the children of an element. */
+function fillElement(element, content) {
+  element.replaceChildren();
+  populateElement(element, {}, [content]);
 }
 
 /**
@@ -52,26 +58,37 @@ const keepWordsWhole = text => text.split(/( )/).flatMap(word => {
 /** Creates a badge that shows a state by shape, label and color. */
 const createBadge = (tone, word) => h(`span.mark.${tone}`, h('i', { 'aria-hidden': true }), word);
 
-/** Appends the first `size` items to the container, and returns a button that appends the others. A printed page has all. */
-function appendPaged(container, items, draw, size) {
+/**
+ * Appends the first `size` items to the container, and returns a button that appends the others. A printed page has all. A list
+ * with the same key stays expanded.
+ */
+function appendPaged(container, items, draw, size, key) {
   const append = some => some.forEach(item => container.append(draw(item)));
-  const rest = isPrinting ? [] : items.slice(size);
+  const rest = isPrinting || openKeys.has(key) ? [] : items.slice(size);
   append(items.slice(0, items.length - rest.length));
   const more = rest.length > 0 && createButton(undefined, `Show ${rest.length} more`, () => {
+    openKeys.add(key);
     append(rest);
     more.hidden = true;
   }, { class: 'more' });
   return more;
 }
 
-const createPagedList = (selector, items, draw, size) => (list => [list, appendPaged(list, items, draw, size)])(h(selector));
+/** @param {unknown} key */
+function createPagedList(selector, items, draw, size, key = items) {
+  const list = h(selector);
+  return [list, appendPaged(list, items, draw, size, key)];
+}
 
-/** Creates an element that the user can expand. Its content is created when it is first shown. */
-function createDisclosure(summary, createContent, isOpen = false) {
-  const content = h('div');
-  const fill = () => content.hasChildNodes() || populateElement(content, {}, [createContent()]);
-  if (isOpen || isPrinting) fill();
-  return h('details', { open: isOpen || isPrinting ? '' : undefined, toggle: fill }, h('summary', summary), content);
+/** Creates an element that the user can expand. Its content is created when it is first shown. One with the same key stays open. */
+function createDisclosure(key, summary, createContent) {
+  const isOpen = !isPrinting && openKeys.has(key), content = h('div', isOpen && createContent());
+  const toggle = ({ target }) => {
+    if (target.open) openKeys.add(key);
+    else openKeys.delete(key);
+    if (!content.hasChildNodes()) fillElement(content, createContent());
+  };
+  return h('details', { open: isOpen ? '' : undefined, toggle }, h('summary', summary), content);
 }
 
 /**
@@ -81,8 +98,9 @@ function createDisclosure(summary, createContent, isOpen = false) {
 const createSelect = (key, label, options, chosen, choose) => h('select', { 'aria-label': label, 'data-key': key, change: event => choose(event.target.value) },
   options.map(([value, text]) => h('option', { value, selected: value === chosen ? '' : undefined }, text)));
 
-/** Creates a search box for a URL parameter. Keep it when the page is rendered again, so that it keeps its caret. */
-const createSearchBox = (key, label) => h('input', { type: 'search', placeholder: label, 'aria-label': label, 'data-key': key, input: event => navigate({ [key]: event.target.value }) });
+/** Creates a search box for a URL parameter. Typing updates only the search regions. */
+const createSearchBox = (key, label) =>
+  h('input', { type: 'search', value: state.get(key) ?? '', placeholder: label, 'aria-label': label, 'data-key': key, input: event => search(key, event.target.value) });
 
 const containsAll = (text, lowercaseWords) => lowercaseWords.every(word => text.toLowerCase().includes(word));
 

@@ -10,7 +10,7 @@ function createEstimatesView(target) {
     keepWordsWhole(fix.name),
     [
       h('p', fix.text), fix.caution && h('p.faint', fix.caution),
-      fix.model && createButton(undefined, 'Simulate failure with this fix', () => showFailure(target, fix.node, { fix: fix.id }), { class: 'link controls' }),
+      fix.model && createButton(undefined, 'Simulate failure with this fix', () => showFailure(target, [fix.node], { fix: fix.id }), { class: 'link' }),
     ],
     keepWordsWhole(fix.gain),
     fix.cost,

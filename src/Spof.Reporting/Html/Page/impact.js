@@ -8,6 +8,7 @@ const STATES = [['up', 'up'], ['less', 'degraded'], ['open', 'unknown'], ['warni
 const ROUTE_STATES = [
   ['up', 'up'], ['less', 'degraded'], ['open', 'may not restart'], ['open', 'unknown'], ['less', 'cannot restart'], ['warning', 'may be down'], ['error', 'down'],
 ];
+const UNKNOWN_ROUTE = ROUTE_STATES.findIndex(status => status[1] === 'unknown');
 const CERTAIN_STATES = ['degraded', 'cannot restart', 'down'];
 
 /**
@@ -29,10 +30,15 @@ function getRouteState([read, write, start]) {
  * @returns {Impact} The services are sorted, the worst first.
  */
 function simulate(target, simulation, losses) {
-  const outcome = simulation.lose(losses);
+  const outcome = simulation.lose(losses), lostIds = [...losses.keys()];
+  const doubts = /** @type {UnreachedClient[]} */ (simulation.model.unreachedClients).filter(client => losses.has(client.serverId));
   const services = target.services.map(service => {
-    const routes = service.routes.map(route => ({ name: route.name, state: Math.max(UP, ...route.components.map(outcome.getStates).map(getRouteState)) }));
-    return { id: service.id, name: service.name, routes, state: routes.reduce((worst, route) => Math.max(worst, route.state), UP) };
+    const doubt = doubts.find(client => client.serviceId === service.id)?.reason;
+    const routes = service.routes.map(route => {
+      const states = [...route.components.map(outcome.getStates).map(getRouteState), ...lostIds.map(id => route.statesWithout?.[id] ?? UP)];
+      return { name: route.name, noun: route.noun, state: Math.max(UP, ...states) || (doubt ? UNKNOWN_ROUTE : UP) };
+    });
+    return { id: service.id, name: service.name, doubt, routes, state: routes.reduce((worst, route) => Math.max(worst, route.state), UP) };
   });
   return { simulation, losses, outcome, services: services.sort((a, b) => b.state - a.state) };
 }
@@ -50,16 +56,16 @@ const isAffectedInPart = service => service.routes.some(route => route.state < s
 const getFullName = node => node.what === undefined ? `${node.kind} ${node.name}` : node.name;
 
 /**
- * @param {Target} target
+ * @param {Scene} scene
  * @param {Impact} impact
  * @returns {string} A sentence such as "Without redis, 2 of 10 services are affected."
  */
-function describeImpact(target, { losses, services }) {
+function describeImpact({ target, fix }, { losses, services }) {
   const failed = [...losses].map(([id, count]) => {
     const node = /** @type {MapNode} */ (target.nodes.get(id));
     return count ? `${count} of ${node.instances} instances of ${node.name}` : getFullName(node);
   });
-  const scenario = `Without ${failed.join(', ')}`;
+  const scenario = `${fix ? 'After the fix, and without' : 'Without'} ${failed.join(', ')}`;
   const certain = services.filter(service => service.routes.some(route => CERTAIN_STATES.includes(ROUTE_STATES[route.state][1]))).length;
   const possible = services.filter(service => service.state > UP).length - certain;
   const all = `of ${formatCount(services.length, 'service')}`;
@@ -68,12 +74,27 @@ function describeImpact(target, { losses, services }) {
 }
 
 /**
+ * @param {Target} target
+ * @param {Impact} impact
+ * @returns {string[]} The reasons for the routes whose state is unknown.
+ */
+function explainUnknownStates(target, { outcome, services }) {
+  const unknown = services.filter(service => service.routes.some(route => route.state === UNKNOWN_ROUTE));
+  return unknown.length === 0 ? [] : [
+    ...outcome.unreached.map((/** @type {string} */ id) => `The callers of ${target.nodes.get(id)?.name} are unknown.`),
+    ...unknown.filter(service => service.doubt).map(service => `${service.name}: ${service.doubt}.`),
+    ...outcome.suspectAddresses.map(address => `${address} is unresolved, and may lead to what failed.`),
+  ];
+}
+
+/**
  * @param {Impact} impact
  * @param {Part} part
  * @param {ServiceState | undefined} service The service that the component is.
  * @returns {Status | undefined} Undefined if the component is unaffected.
  */
-function getComponentStatus({ simulation, outcome }, part, service) {
+function getComponentStatus({ simulation, losses, outcome }, part, service) {
+  if (part.isUnresolved) return losses.has(part.id) ? ['gone', 'failed'] : undefined;
   const position = simulation.positions.get(part.id) ?? -1;
   const own = outcome.getFailure(position), lost = outcome.instances.get(position) ?? 0;
   if (outcome.overloaded.has(position)) return own.state === STOPPED ? ['error', 'overloaded'] : ['warning', 'may be overloaded'];

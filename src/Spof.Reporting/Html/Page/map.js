@@ -2,6 +2,13 @@
 // number of items to stay readable.
 
 const MOST_IN_FLOW = 30, MOST_LINKS = 45, MOST_COLUMNS = 6, MOST_NEIGHBOURS = 9, MOST_IN_DOMAINS = 60, MOST_DOMAINS = 6;
+const MOST_PRINTED = 60, MOST_PRINTED_LINKS = 150;
+
+/** A map shrinks to this scale to fit the screen, and then scrolls. On paper, it shrinks to fit one page of this height. */
+const MIN_SCALE = 0.75, PRINTED_HEIGHT = 820;
+
+/** The columns and edges of each dependency map, by its element. */
+const flowLayouts = new WeakMap();
 const STRENGTHS = ['start', 'soft', 'unknown', 'hard'];
 
 /**
@@ -53,9 +60,8 @@ function layOutColumns(parts, edges) {
 }
 
 function drawEdges(canvas, ways, getEdgeClass) {
-  const origin = canvas.getBoundingClientRect();
   canvas.replaceChildren(...ways.map(({ edge, slots, isBack }) => {
-    const boxes = slots.map(slot => slot.element.getBoundingClientRect()).map(r => ({ left: r.left - origin.left, right: r.right - origin.left, y: r.top + r.height / 2 - origin.top }));
+    const boxes = slots.map(({ element: e }) => ({ left: e.offsetLeft, right: e.offsetLeft + e.offsetWidth, y: e.offsetTop + e.offsetHeight / 2 }));
     const steps = boxes.slice(1).map((box, i) => {
       const middle = (boxes[i].right + box.left) / 2;
       return `H${boxes[i].right}C${middle} ${boxes[i].y} ${middle - 4} ${box.y} ${box.left - 5} ${box.y}`;
@@ -67,16 +73,30 @@ function drawEdges(canvas, ways, getEdgeClass) {
 
 /** Returns whether the whole dependency graph is small enough to be drawn readably. */
 function canDrawWholeGraph(target) {
+  if (isPrinting) return target.parts.length <= MOST_PRINTED && target.edges.length <= 3 * MOST_PRINTED_LINKS;
   if (target.parts.length > MOST_IN_FLOW || target.edges.length > 3 * MOST_LINKS) return false;
-  attachEdges(target);
   return layOutColumns(target.parts, target.parts.flatMap(part => part.needs)).columns.length <= MOST_COLUMNS;
 }
 
 function createFlow(parts, edges, createCard, getEdgeClass) {
   const { columns, ways } = layOutColumns(parts, edges), canvas = createSvgElement('svg', { class: 'ways', 'aria-hidden': true });
   const flow = h('div.flow', canvas, columns.map(slots => h('div.column', slots.map(slot => slot.element = slot.isLane ? h('div.lane') : createCard(slot.part)))));
-  new ResizeObserver(() => drawEdges(canvas, ways, getEdgeClass)).observe(flow);
-  return h('div.scroll', flow);
+  const hint = h('p.faint.overflow', { hidden: '' }, 'The map is wider than the window. Scroll it sideways to see all components.');
+  flowLayouts.set(flow, { canvas, ways, getEdgeClass, hint });
+  return [hint, h('div.scroll', flow)];
+}
+
+/** Scales each dependency map in an element to its frame, and draws its edges. The element must be in the document. */
+function fitFlows(root) {
+  for (const flow of root.querySelectorAll('.flow')) {
+    const { canvas, ways, getEdgeClass, hint } = flowLayouts.get(flow), frame = flow.parentElement;
+    flow.style = '';
+    const width = flow.offsetWidth, fitting = frame.clientWidth / width;
+    const scale = isPrinting ? Math.min(fitting, PRINTED_HEIGHT / flow.offsetHeight) : Math.max(fitting, MIN_SCALE);
+    Object.assign(flow.style, { width: `${width}px`, zoom: Math.floor(100 * Math.min(1, scale)) / 100 });
+    hint.hidden = scale <= fitting;
+    drawEdges(canvas, ways, getEdgeClass);
+  }
 }
 
 /** Creates the dependency map. For a large system, it shows only the neighbors of the focused component. */
@@ -86,8 +106,8 @@ function createDependencyMap(target, focus, createCard, getEdgeClass) {
   const loose = isWhole ? target.parts.filter(part => part.needs.length + part.users.length === 0) : [];
   const parts = isWhole ? target.parts.filter(part => !loose.includes(part)) : [...new Set([focus, ...edges.flatMap(edge => [edge.from, edge.to])])];
   return [
-    !isWhole && h('p.faint', `Around ${focus.name}: ${edges.length} of its ${focus.users.length + focus.needs.length} links. Select a component to see its links.`),
-    parts.length > 0 && [createFlow(parts, edges, createCard, getEdgeClass), h('p.legend', h('span.hard', 'hard dependency'), h('span.soft', 'soft dependency'), h('span.unknown', 'unknown'))],
+    !isWhole && h('p.faint', `Around ${focus.name}: ${edges.length} of its ${focus.users.length + focus.needs.length} links.`, !isPrinting && ' Select a component to see its links.'),
+    parts.length > 0 && [createFlow(parts, edges, createCard, getEdgeClass), h('p.legend', h('span.hard', 'hard dependency'), h('span.soft', 'soft dependency'), h('span.unknown', 'unknown: it may be either'))],
     loose.length > 0 && h('div.domain.loose', h('p.title', 'No known dependencies or callers'), h('div.cards', loose.map(part => createCard(part)))),
   ];
 }
@@ -109,12 +129,16 @@ function groupByDomain(target, parts) {
  */
 function createPlacementMap(target, first, held, createCard, createDomainHeading) {
   const inside = Map.groupBy(target.domains, domain => target.nodes.has(domain.parent) ? domain.parent : '');
-  const createCards = (place, room) => held.has(place) && createPagedList('div.cards', first.has(place) ? [...new Set([...first.get(place), ...held.get(place)])] : held.get(place),
-    part => createCard(part, part.shares.find(share => share.domainId === place)), target.parts.length <= MOST_IN_DOMAINS ? Infinity : Math.max(2, Math.floor(room)));
+  const createCards = (place, room) => {
+    // An expanded list hides nothing, so its cards stay where they are.
+    const key = `cards ${place}`, parts = [...new Set([...(!openKeys.has(key) && first.get(place)) || [], ...held.get(place) ?? []])];
+    const size = target.parts.length <= MOST_IN_DOMAINS ? Infinity : Math.max(2, Math.floor(room));
+    return parts.length > 0 && createPagedList('div.cards', parts, part => createCard(part, part.shares.find(share => share.domainId === place)), size, key);
+  };
   const isUsed = domain => held.has(domain.id) || inside.get(domain.id)?.some(isUsed);
   const createDomainBoxes = (place, room) => {
     const domains = (inside.get(place) ?? []).filter(isUsed), each = room / Math.min(domains.length, MOST_DOMAINS);
-    return domains.length > 0 && createPagedList('div.domains', domains, domain => h('div.domain', createDomainHeading(domain), createDomainBoxes(domain.id, each), createCards(domain.id, each)), MOST_DOMAINS);
+    return domains.length > 0 && createPagedList('div.domains', domains, domain => h('div.domain', createDomainHeading(domain), createDomainBoxes(domain.id, each), createCards(domain.id, each)), MOST_DOMAINS, `domains ${place}`);
   };
   const createUnplacedBox = (place, title, room) => held.has(place) && h('div.domain.loose', h('p.title', title), createCards(place, room));
   return h('div.stack', createDomainBoxes('', MOST_IN_DOMAINS / 2), createUnplacedBox('anywhere', 'Placement unknown', MOST_IN_DOMAINS / 3), createUnplacedBox('outside', 'Third parties', MOST_IN_DOMAINS / 6),

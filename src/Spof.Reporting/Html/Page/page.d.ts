@@ -1,6 +1,16 @@
 // The types of the page's scripts. The data is that of PageData.cs.
 
-interface PageData { headline: string; lead: string; risks: { items: Risk[]; noteCount: number }; targets: Target[]; about: Section[] }
+interface PageData {
+  headline: string;
+  lead: string;
+  sources: string;
+  dependencies: { head: string[]; rows: DependencyRow[]; shownCount: number; omittedCount: number };
+  risks: { items: Risk[]; noteCount: number; unlisted: Finding[] };
+  targets: Target[];
+  about: Section[];
+}
+
+interface DependencyRow { name: string; loss: string; redundancy: string; target: number; nodes: string[]; question?: Question }
 
 interface Risk { block: Block; findings: Finding[]; findingCount: number }
 
@@ -12,6 +22,7 @@ interface Finding {
   level: string;
   target: number;
   node: string;
+  nodes: string[];
   name: string;
   isAboutOneInstance: boolean;
   message: string;
@@ -21,6 +32,7 @@ interface Finding {
   chain: Evidence[];
   fix: string;
   edit?: Edit;
+  fixCommand?: string;
   basis: string;
   accept: string;
 }
@@ -46,19 +58,40 @@ interface Target {
 /** A component or a failure domain. */
 interface MapNode extends Partial<Part> { id: string; name: string; kind: string; parent?: string }
 
-interface Part { id: string; name: string; kind: string; what: string; instances?: number; level?: string; whose?: string; shares: object[]; needs: Edge[]; users: Edge[] }
+interface Part {
+  id: string;
+  name: string;
+  kind: string;
+  what: string;
+  unknowns: string[];
+  instances?: number;
+  level?: string;
+  whose?: string;
+  isUnresolved: boolean;
+  shares: object[];
+  needs: Edge[];
+  users: Edge[];
+}
 
 interface Edge { from: Part; to: Part; strength: string }
 
-interface Service { id: string; name: string; routes: { name: string; components: number[] }[] }
+interface Service { id: string; name: string; routes: Route[] }
 
-interface Fix { id?: string; node: string; name: string; text: string; gain: string; cost: string; caution?: string; model?: object }
+interface Route { name: string; noun?: string; components: number[]; statesWithout?: Record<string, number> }
 
-interface Section { title: string; paragraphs: string[]; table?: Table; items: Item[] }
+interface UnreachedClient { serverId: string; serviceId: string; reason: string }
+
+interface Fix { id: string; node: string; name: string; text: string; gain: string; cost: string; caution: string; model?: object }
+
+interface Section { title: string; paragraphs: string[]; table?: Table; items: Item[]; isPrinted: boolean }
 
 interface Table { head: string[]; rows: string[][]; rowCount: number }
 
-interface Item { tone: string; title: string; text?: string; details: string[]; answers: { text: string; lines: string[] }[] }
+interface Item { tone: string; title: string; text?: string; details: string[]; question?: Question }
+
+interface Question { text: string; allowsSeveral: boolean; answers: Answer[] }
+
+interface Answer { text: string; isDefault: boolean; settings: { section: string; entry: string }[] }
 
 /** The number of failed instances of each component or domain, where 0 means all. */
 type Losses = Map<string, number>;
@@ -67,7 +100,9 @@ type Losses = Map<string, number>;
 type Status = [tone: string, label: string];
 
 /** Each state is a position in ROUTE_STATES. That of a service is the worst of its routes. */
-interface ServiceState { id: string; name: string; state: number; routes: { name: string; state: number }[] }
+interface ServiceState { id: string; name: string; state: number; doubt?: string; routes: RouteState[] }
+
+interface RouteState { name: string; noun?: string; state: number }
 
 /** A simulated failure. */
 interface Impact { simulation: Simulation; losses: Losses; outcome: ReturnType<Simulation['lose']>; services: ServiceState[] }

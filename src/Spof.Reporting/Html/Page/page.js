@@ -8,16 +8,30 @@ data.targets.forEach(one => one.nodes = new Map([...one.parts, ...one.domains].m
 
 let state = new URLSearchParams(), isPrinting = false;
 
-/** Changes URL parameters; null removes one. A change that names a tab also scrolls to the top of that view. */
-function navigate(changes) {
-  for (const [key, value] of Object.entries(changes)) {
+/** Changes URL parameters; null removes one. */
+function changeState(changes) {
+  for (const [key, value] of Object.entries({ tab: getActiveTab(), ...changes })) {
     state.delete(key);
     [value].flat().filter(one => one).forEach(one => state.append(key, one));
   }
-  const isTyping = Object.keys(changes).every(key => key === 'find' || key === 'search');
-  history[isTyping ? 'replaceState' : 'pushState'](null, '', `#${state}`);
-  render();
-  if ('tab' in changes) scrollTo(0, 0);
+}
+
+/** Goes to another state of the page. Another view starts at its top, and the history keeps the position in this one. */
+function navigate(changes) {
+  const isNewView = (changes.tab ?? getActiveTab()) !== getActiveTab();
+  history.replaceState({ top: scrollY }, '');
+  changeState(changes);
+  history.pushState(null, '', `#${state}`);
+  keepPlace(render);
+  if (isNewView) scrollTo(0, 0);
+}
+
+/** Shows the results for the text of a search box. */
+function search(key, text) {
+  changeState({ [key]: text });
+  history.replaceState(null, '', `#${state}`);
+  updateSearchRegions();
+  arrangeMap();
 }
 
 /** Tells a screen reader the result of a change. */
@@ -26,9 +40,13 @@ const announce = text => getById('said').textContent = text;
 const getSearchWords = key => (state.get(key) ?? '').toLowerCase().split(/\s+/).filter(word => word);
 
 function getActiveTab() {
-  if (Object.hasOwn(TABS, state.get('tab'))) return state.get('tab');
+  const tab = state.get('tab') ?? '';
+  if (Object.hasOwn(TABS, tab)) return tab;
   return ['view', 'part', 'gone', 'one', 'fix'].some(key => state.has(key)) ? 'map' : 'risks';
 }
+
+/** @returns {Target | undefined} */
+const getActiveTarget = () => data.targets[Number(state.get('target'))] ?? data.targets[0];
 
 function renderHeader(tab) {
   const isDark = (state.get('theme') ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
@@ -39,12 +57,11 @@ function renderHeader(tab) {
     createButton(`tab${name}`, label, () => navigate({ tab: name, about: null }), { 'aria-current': name === tab ? 'page' : undefined })));
 }
 
-/** Creates a view that shows one deployment at a time. A printed page has all of them. */
+/** Creates a view that shows one deployment at a time. */
 function createTargetView(createView) {
-  const { targets } = data, target = targets[Number(state.get('target'))] ?? targets[0];
+  const { targets } = data, target = getActiveTarget();
   if (!target) return h('p.sheet', 'No deployment or program was analyzed.');
   if (targets.length === 1) return createView(target);
-  if (isPrinting) return targets.map(one => [h('h2', one.name), createView(one)]);
   const options = targets.map((one, i) => [`${i}`, `Deployment ${i + 1} of ${targets.length}: ${one.name}`]);
   const select = createSelect('target', 'Deployment', options, `${targets.indexOf(target)}`, value => navigate({ target: value, part: null, gone: null, one: null, fix: null }));
   return [h('div.row', select), createView(target)];
@@ -57,32 +74,35 @@ const VIEWS = {
   about: () => data.about.map(createSection),
 };
 
+/** Completes a map that is in the document. */
+function arrangeMap() {
+  fitFlows(getById('content'));
+  updateTabStop();
+}
+
 function render() {
-  const focused = document.activeElement, scrolled = document.querySelector('.scroll')?.scrollLeft;
   state = new URLSearchParams(location.hash.slice(1));
   const tab = getActiveTab();
   renderHeader(tab);
   announce('');
-  getById('content').replaceChildren(h('div.stack', isPrinting ? Object.entries(VIEWS).map(([name, create]) => [h('h2.view', TABS[name]), create()]) : VIEWS[tab]()));
-  if (scrolled) document.querySelector('.scroll')?.scrollTo(scrolled, 0);
-  if (focused !== document.body) {
-    const findByKey = key => document.querySelector(`[data-key="${CSS.escape(key)}"]`);
-    (findByKey(focused.dataset.key) ?? findByKey('lose') ?? findByKey(`tab${tab}`)).focus({ preventScroll: true });
-  }
+  fillElement(getById('content'), h('div.stack', VIEWS[tab]()));
+  renderAnswers();
+  arrangeMap();
 }
 
-addEventListener('popstate', render);
-for (const event of ['beforeprint', 'afterprint']) {
-  addEventListener(event, () => {
-    isPrinting = event === 'beforeprint';
-    render();
-  });
-}
+history.scrollRestoration = 'manual';
+addEventListener('popstate', event => {
+  keepPlace(render);
+  if (event.state) scrollTo(0, event.state.top);
+});
+addEventListener('resize', arrangeMap);
+addEventListener('beforeprint', renderPaper);
+addEventListener('afterprint', () => getById('paper').replaceChildren());
 
 // The second click of a double click would hit whatever the first one has put in that place. Only instances are counted by clicks.
 addEventListener('click', event => event.detail > 1 && event.target.dataset.key !== 'one' && event.stopPropagation(), { capture: true });
 
-getById('summary').replaceChildren(h('h1', data.headline), h('p.lead', data.lead));
+getById('summary').replaceChildren(h('h1', data.headline), h('p.lead', data.lead), h('p.faint.sources', data.sources));
 render();
 document.body.offsetHeight; // Forces layout, so that the timing of the first view includes it.
 console.timeStamp('first view');

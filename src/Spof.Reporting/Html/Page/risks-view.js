@@ -1,5 +1,5 @@
 // @ts-check
-// The view "Risks": the blocks of the first screen and the notes, with their evidence, a search box and filters.
+// The view "Risks": the table of dependencies, the blocks of the first screen and the notes, with a search box and filters.
 
 /** @type {Record<string, { label: string, getValues: (finding: Finding) => string[] }>} The filters, by their URL parameters. */
 const FILTERS = {
@@ -7,12 +7,7 @@ const FILTERS = {
   service: { label: 'All services', getValues: finding => finding.services },
   rule: { label: 'All rules', getValues: finding => [finding.rule] },
 };
-const NO_FILTERS = { search: null, level: null, service: null, rule: null, about: null };
-
-const riskSearch = createSearchBox('search', 'Find a file, rule or word');
-
-/** @param {string} id The ID of a component or a domain. */
-const showRisksAbout = id => navigate({ tab: 'risks', ...NO_FILTERS, about: id });
+const NO_FILTERS = { search: null, level: null, service: null, rule: null };
 
 /**
  * @param {Block} block
@@ -31,10 +26,8 @@ const getFindingTexts = finding =>
  * @param {Finding} finding
  * @returns {boolean}
  */
-function passesFilters(finding) {
-  const isAboutNode = !state.has('about') || state.get('about') === finding.node;
-  return isAboutNode && Object.entries(FILTERS).every(([key, filter]) => !state.has(key) || filter.getValues(finding).includes(state.get(key) ?? ''));
-}
+const passesFilters = finding =>
+  Object.entries(FILTERS).every(([key, filter]) => !state.has(key) || filter.getValues(finding).includes(state.get(key) ?? ''));
 
 /**
  * @param {Risk} risk
@@ -47,10 +40,11 @@ function isRiskShown(risk) {
 
 /**
  * @param {Block} block
+ * @param {number} [rank] Its position among the risks, starting at 1.
  * @returns {Content}
  */
-const createBlock = block => [
-  h('div.bar', h('span', createBadge(block.level, block.level), block.state && h('em', block.state)), h('small', block.rule)),
+const createBlock = (block, rank) => [
+  h('div.bar', h('span', rank !== undefined && h('b.rank', `${rank}.`), createBadge(block.level, block.level), block.state && h('em', block.state)), h('small', block.rule)),
   h('p.statement', keepWordsWhole(block.text)),
   block.lines.map(([at, text]) => h('code', h('span.faint', keepWordsWhole(at)), '  ', text)),
   block.fixes.map(text => h('p.faint', keepWordsWhole(text))),
@@ -59,61 +53,30 @@ const createBlock = block => [
 ];
 
 /**
- * @param {Finding} finding
+ * Names the components of a block. Each leads to its simulation.
+ * @param {Finding[]} findings
  * @returns {Content}
  */
-function createSimulateButton(finding) {
-  const target = data.targets[finding.target];
-  const simulateFinding = () => showFailure(target, finding.node, { isOneInstance: finding.isAboutOneInstance });
-  return target?.nodes.has(finding.node) && createButton(undefined, `Simulate failure of ${finding.name}`, simulateFinding, { class: 'link controls simulate' });
+function createSubjects(findings) {
+  const subjects = [...Map.groupBy(findings.filter(canSimulate), finding => `${finding.target} ${finding.node}`).values()].map(([first]) => first);
+  if (isPrinting) return subjects.length > 1 && h('p.faint', `Components: ${subjects.map(finding => finding.name).join(', ')}.`);
+  if (subjects.length <= 1) return subjects.map(finding => createSimulateButton(finding));
+  const createLink = (/** @type {Finding} */ finding) => h('span', createSimulateButton(finding, true));
+  return h('p', 'Simulate failure of ', createPagedList('span.names', subjects, createLink, 12, `subjects ${subjects[0].node}`));
 }
-
-/**
- * @param {Edit} edit
- * @returns {Content}
- */
-function createEdit({ text, patch }) {
-  const diff = patch && new TextDecoder('utf-8', { ignoreBOM: true }).decode(decodeBase64(patch));
-  return [
-    h('h3', 'Edit'), h('p', text),
-    diff ? createCopyBox(diff, 'Copy the diff for git apply') : h('p.faint', 'The diff is left out, because a line of it may hold a secret. "spof fix --write" makes the edit.'),
-  ];
-}
-
-/**
- * @param {Evidence} step
- * @returns {HTMLElement}
- */
-const createEvidenceRow = step => h(step.isInferred ? 'li.inferred' : 'li',
-  h('small', keepWordsWhole([step.layer, step.at, step.isInferred && 'inferred', step.whose].filter(Boolean).join(' · '))), h('code', step.text));
-
-/**
- * @param {boolean} isAlone Whether its block has no other finding, and so already describes it.
- * @param {Finding} finding
- * @returns {HTMLElement}
- */
-const createFinding = (isAlone, finding) => h('div.finding',
-  h('p', h('b', keepWordsWhole(finding.name)), ' ', h('small', `${finding.rule} ${finding.title}`)),
-  !isAlone && [h('p', keepWordsWhole(finding.message)), createSimulateButton(finding)],
-  h('div.evidence',
-    h('ol.chain', finding.chain.map(createEvidenceRow)),
-    h('div',
-      finding.impacts.length > 0 && [h('h3', finding.impactLabel), createPagedList('ul.plain', finding.impacts, (/** @type {string} */ line) => h('li', keepWordsWhole(line)), DETAILS_SHOWN)],
-      h('h3', 'Fix'), h('p', finding.fix),
-      finding.edit && createEdit(finding.edit),
-      finding.basis && [h('h3', `Why it is ${finding.level === 'error' ? 'an' : 'a'} ${finding.level}`), h('p.faint', finding.basis)],
-      h('h3', 'To accept it'), createCopyBox(finding.accept, 'Copy the command'))));
 
 /**
  * @param {Risk} risk
  * @returns {HTMLElement}
  */
-function createRiskRow({ block, findings, findingCount }) {
-  const isFocused = !isPrinting && state.has('about');
-  const shown = isFocused ? findings.filter(passesFilters) : findings;
-  const label = `Evidence, routes and ${findings.some(finding => finding.edit) ? 'diff' : 'fix'}${shown.length > 1 ? ` of ${shown.length} findings` : ''}`;
-  const createEvidence = () => [createPagedList('div', shown, createFinding.bind(null, findingCount === 1), DETAILS_SHOWN), describeOmitted(findings.length, findingCount, 'findings')];
-  return h('li', createBlock(block), createSimulateButton(findings[0]), createDisclosure(label, createEvidence, isFocused));
+function createRiskRow(risk) {
+  const { block, findings, findingCount } = risk;
+  const label = `Evidence, routes and ${findings.some(finding => finding.edit) ? 'diff' : 'fix'}${findings.length > 1 ? ` of ${findings.length} findings` : ''}`;
+  const createEvidence = () => [createPagedList('div', findings, createFinding, DETAILS_SHOWN), describeOmitted(findings.length, findingCount, 'findings')];
+  return h('li',
+    createBlock(block, block.level === 'note' ? undefined : data.risks.items.indexOf(risk) + 1),
+    createSubjects(findings),
+    !isPrinting && createDisclosure(risk, label, createEvidence));
 }
 
 /**
@@ -127,23 +90,33 @@ function createFilter(key) {
   return createSelect(key, `Filter by ${key}`, [['', FILTERS[key].label], ...values.map(value => [value, getLabel(value)])], chosen, value => navigate({ [key]: value }));
 }
 
-/** @returns {HTMLElement} */
-function createRisksView() {
-  const { items, noteCount } = data.risks;
-  const isFiltered = !isPrinting && Object.keys(NO_FILTERS).some(key => state.has(key));
-  const about = items.flatMap(risk => risk.findings).find(finding => finding.node === state.get('about'));
+const isFiltered = () => !isPrinting && Object.keys(NO_FILTERS).some(key => state.has(key));
 
-  /** @type {(noun: string, all: Risk[], count: number) => Content} */
-  const createList = (noun, all, count) => {
-    const shown = isFiltered ? all.filter(isRiskShown) : all;
-    const title = `${isFiltered ? `${shown.length} of ` : ''}${formatCount(count, noun)}`;
-    return count > 0 && h(`section.sheet.${noun}s`, h('h2', title), h('ol.blocks', shown.map(createRiskRow)), describeOmitted(all.length, count, `${noun}s`));
+/**
+ * @param {'risk' | 'note'} noun
+ * @returns {Content}
+ */
+function createRiskList(noun) {
+  const all = data.risks.items.filter(risk => (risk.block.level === 'note') === (noun === 'note'));
+  const shown = isFiltered() ? all.filter(isRiskShown) : all, count = noun === 'note' ? data.risks.noteCount : all.length;
+  const title = `${isFiltered() ? `${shown.length} of ` : ''}${formatCount(count, noun)}`;
+  return count > 0 && h(`section.sheet.${noun}s`, h('h2', title), h('ol.blocks', shown.map(createRiskRow)), describeOmitted(all.length, count, `${noun}s`));
+}
+
+/** @returns {Content} */
+function createRisksView() {
+  const { items } = data.risks, about = state.get('about');
+  if (about) return createEvidenceView(about);
+  const createLists = () => {
+    announce(isFiltered() ? `${items.filter(isRiskShown).length} of ${items.length} shown.` : '');
+    return [createRiskList('risk'), createRiskList('note')];
   };
-  const risks = items.filter(risk => risk.block.level !== 'note'), notes = items.filter(risk => risk.block.level === 'note');
-  riskSearch.value = state.get('search') ?? '';
-  announce(isFiltered ? `${items.filter(isRiskShown).length} of ${items.length} shown.` : '');
-  return items.length === 0 ? h('p.sheet', 'There are no open findings.') : h('div.stack',
-    h('search.row.filters.controls', riskSearch, Object.keys(FILTERS).map(createFilter),
-      isFiltered && createButton('clear', about ? `Only ${about.name}: show all` : 'Show all', () => navigate(NO_FILTERS), { class: 'link' })),
-    createList('risk', risks, risks.length), createList('note', notes, noteCount));
+  const createReset = () => isFiltered() && createButton('clear', 'Show all', () => navigate(NO_FILTERS), { class: 'link' });
+  return [
+    createDependencyTable(),
+    items.length === 0 ? h('p.sheet', 'There are no open findings.') : [
+      h('search.row.filters', createSearchBox('search', 'Find a file, rule or word'), Object.keys(FILTERS).map(createFilter), createSearchRegion(createReset)),
+      createSearchRegion(createLists),
+    ],
+  ];
 }

@@ -3,6 +3,9 @@
 
 const ROWS_SHOWN = 30, DETAILS_SHOWN = 10;
 
+/** The milliseconds for which a button says that it has copied its text. */
+const COPIED_DURATION = 1500;
+
 /** @type {Record<string, string>} */
 const ITEM_LABELS = { up: 'ok', warning: 'incomplete', error: 'missing', open: 'question' };
 
@@ -12,12 +15,13 @@ const ITEM_LABELS = { up: 'ok', warning: 'incomplete', error: 'missing', open: '
  * @param {string[]} head
  * @param {T[]} rows
  * @param {(row: T) => Content[]} getCells
+ * @param {{ size?: number, key?: unknown }} paging See `appendPaged`.
  * @returns {Content}
  */
-function createTable(head, rows, getCells) {
+function createTable(head, rows, getCells, { size = ROWS_SHOWN, key = rows } = {}) {
   const body = h('tbody');
   const createRow = (/** @type {T} */ row) => h('tr', getCells(row).map((cell, i) => h('td', { 'data-label': head[i] }, cell)));
-  const more = appendPaged(body, rows, createRow, ROWS_SHOWN);
+  const more = appendPaged(body, rows, createRow, size, key);
   return [h('table', h('thead', h('tr', head.map(name => h('th', { scope: 'col' }, name)))), body), more];
 }
 
@@ -42,14 +46,19 @@ function createCopyBox(text, label) {
     try {
       await navigator.clipboard.writeText(text);
       button.textContent = 'Copied';
+      setTimeout(() => button.textContent = label, COPIED_DURATION);
     } catch {
       // A frame, such as that of an editor, may deny access to the clipboard.
       getSelection()?.selectAllChildren(shown);
       button.textContent = 'Selected; copy it with the keyboard';
+      button.addEventListener('blur', () => button.textContent = label, { once: true });
     }
-  }, { class: 'controls' });
+  });
   return h('div.copy', shown, button);
 }
+
+/** @param {string} line */
+const createListItem = line => h('li', keepWordsWhole(line));
 
 /**
  * @param {Item} item
@@ -57,10 +66,9 @@ function createCopyBox(text, label) {
  */
 const createItem = item => h('li',
   h('p', createBadge(item.tone, ITEM_LABELS[item.tone]), ' ', h('b', keepWordsWhole(item.title))),
-  item.details.length > 0 && createPagedList('ul.plain.faint', item.details, (/** @type {string} */ line) => h('li', keepWordsWhole(line)), DETAILS_SHOWN),
+  item.details.length > 0 && createPagedList('ul.plain.faint', item.details, createListItem, DETAILS_SHOWN),
   item.text && h('p.faint', keepWordsWhole(item.text)),
-  item.answers.length > 0 && createDisclosure(formatCount(item.answers.length, 'answer'), () => item.answers.map(answer =>
-    h('div.answer', h('p', answer.text), createCopyBox(`${answer.lines.join('\n')}\n`, 'Copy the answer')))));
+  item.question && createAnswerControl(item.question));
 
 /**
  * @param {Section} section

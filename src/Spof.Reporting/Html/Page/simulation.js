@@ -89,11 +89,14 @@ class Simulation {
       const w = runs[mode].findIndex(run => run.getRound(component) >= 0);
       return w < 0 ? { state: UP, round: 0 } : { state: STATE_OF_WALK[w], round: runs[mode][w].getRound(component) };
     };
-    const isUnknown = model.unreached.some(id => losses.has(id)) ? () => true : this.#createUnknownPredicate(atMost, possible, runs);
+    const unreached = model.unreached.filter(id => losses.has(id)), unresolved = this.#followUnresolvedCalls(atMost, possible, runs);
+    const isUnknown = component => unreached.length > 0 || unresolved.mayTakeDown(component);
     const getStates = component => [READ, WRITE, START].map(mode => Math.max(getModeFailure(component, mode).state, isUnknown(component) ? NOT_KNOWN : UP));
     return {
       instances,
       overloaded,
+      unreached,
+      suspectAddresses: unresolved.addresses,
       getStates,
       entryPoints: model.entryPoints.map(getStates),
       getFailure: component => [getModeFailure(component, READ), getModeFailure(component, WRITE)].sort((a, b) => b.state - a.state || a.round - b.round)[0],
@@ -139,19 +142,20 @@ class Simulation {
     }
   }
 
-  /** Returns a predicate that is true for a component that is down only if unresolved addresses refer to failed components. */
-  #createUnknownPredicate(instances, overloaded, runs) {
-    const { open, walks } = this.model, w = STATE_OF_WALK.indexOf(MAY_STOP);
+  /** Returns the unresolved addresses that may refer to failed components, and a predicate for the components that are down only then. */
+  #followUnresolvedCalls(instances, overloaded, runs) {
+    const { open, walks } = this.model, w = STATE_OF_WALK.indexOf(MAY_STOP), addresses = new Set();
     const worst = [READ, WRITE].map(mode => {
       for (let run = runs[mode][w], known = 0; ;) {
         const ends = open.ends.map(components => components.filter(run.isAffected));
         const calls = [...open.callers.keys()].filter(call => ends[open.kinds[call]].some(end => open.programs[end] !== open.programs[open.callers[call]]));
         if (calls.length === known) return run;
         known = calls.length;
+        calls.forEach(call => addresses.add(open.names[call]));
         run = this.#getWalk(walks[mode][w]).run(mode, instances, new Set([...overloaded, ...calls.map(call => open.callers[call])]));
       }
     });
     const isDown = (some, component) => some.some(run => run.getRound(component) >= 0);
-    return component => isDown(worst, component) && !isDown([runs[READ][w], runs[WRITE][w]], component);
+    return { addresses: [...addresses], mayTakeDown: component => isDown(worst, component) && !isDown([runs[READ][w], runs[WRITE][w]], component) };
   }
 }

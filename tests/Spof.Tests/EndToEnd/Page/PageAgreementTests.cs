@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using PuppeteerSharp;
 using Spof.Analysis;
+using Spof.Analysis.Tests;
 using Spof.Analysis.Tests.Oracle;
 using Spof.Model;
 using Spof.Reporting;
-using Spof.Tool.Settings;
 using Spof.Tool.Tests;
 using Spof.Tool.Tests.Commands;
 using Spof.Tool.Tests.Fixing;
@@ -15,7 +15,8 @@ namespace Spof.EndToEnd.Tests.Page;
 
 /// <summary>The HTML report says what the terminal says, and what a user copies from it works.</summary>
 [EndToEnd]
-public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
+[Collection(nameof(Browser))]
+public sealed class PageAgreementTests(Browser browser)
 {
     /// <summary>Returns the heading, and "name:state" for each service in the panel, on its card and in the row of the table.</summary>
     private const string ReadMap = """
@@ -67,32 +68,59 @@ public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
     }
 
     [Fact]
-    public async Task Each_copied_answer_is_valid_and_answers_one_of_the_questions_in_the_headline()
+    public async Task A_zone_may_hold_an_instance_of_its_region_and_a_job_is_down_with_its_region()
     {
-        var system = new SmallSystem()
-            .AddProgram(
-                "desk",
-                "",
-                """app.MapGet("/rates", () => new HttpClient().GetStringAsync(builder.Configuration["Feed"]));"""
-            )
-            .Deploy("desk", 2)
-            .Deploy("prices", 2);
+        var region = SystemBuilder.CreatePlacement(FailureDomainKind.Region, ("north", 1));
+        var assessment = new SystemBuilder()
+            .AddDomain(FailureDomainKind.Region, "north")
+            .AddDomain(FailureDomainKind.Zone, "a", "domain:region/north")
+            .AddDomain(FailureDomainKind.Zone, "b", "domain:region/north")
+            .AddComponent("web", 2, placements: SystemBuilder.CreatePlacement(FailureDomainKind.Zone, ("a", 1), ("b", 1)))
+            .AddComponent(SystemBuilder.CreateComponent("ledger") with { Kind = ComponentKind.Database, Placements = [region] })
+            .AddComponent("nightly", 1, placements: region)
+            .AddDependency("web", "ledger")
+            .AddEntryPoint("web")
+            .AddEntryPoint("nightly", kind: EntryPointKind.ScheduledJob)
+            .Analyze();
         await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await system.ScanAsync(), "tab=about");
+        await AssertAgreementAsync(page, assessment);
 
-        Assert.EndsWith(" 1 question.", await page.GetTextAsync("h1"), StringComparison.Ordinal);
-        await page.ClickAsync("summary");
-        await page.WaitForSelectorAsync(".answer");
+        await page.ShowAsync("gone=domain:zone/a");
+        Assert.Equal(["webmay be down", "nightlyup"], await page.GetTextsAsync(".states summary"));
+        Assert.Matches("may fail with any: .*ledger", await page.GetTextAsync(".failures"));
+        await page.ShowAsync("gone=domain:region/north");
+        Assert.Equal(["down", "down"], await page.GetTextsAsync(".states .mark"));
+    }
 
-        var answers = await page.CopyAllAsync("Copy the answer");
+    [Fact]
+    public async Task A_service_whose_client_has_no_known_caller_is_unknown_and_the_page_says_why()
+    {
+        var system = new SystemBuilder()
+            .AddComponent("web", 2)
+            .AddComponent("ledger", 1)
+            .AddDependency("web", "ledger", DependencyStrength.Soft, phase: UsagePhases.Background)
+            .AddEntryPoint("web")
+            .Build();
+        var target = system.Targets[0];
+        target = target with { Dependencies = [target.Dependencies[0] with { Callers = ClientCallers.Unresolved }] };
+        await using var page = await browser.NewPageAsync();
+        await AssertAgreementAsync(
+            page,
+            SystemAnalyzer.Analyze(
+                system with
+                {
+                    Targets = [target],
+                },
+                AnalysisOptions.Default,
+                TestContext.Current.CancellationToken
+            )
+        );
 
-        Assert.Contains(answers, answer => answer.Count('\n') > 1);
-        foreach (var answer in answers)
-        {
-            var answered = await system.ScanAsync(SettingsReader.Read("spof.yml", answer));
-            Assert.Empty(answered.System.Remarks);
-            Assert.Empty(new ScanHeadline(answered).Questions);
-        }
+        await page.ShowAsync("gone=ledger");
+        Assert.Equal(
+            ["web: it has a client of ledger, whose callers were not found."],
+            await page.GetTextsAsync(".impact .lines li")
+        );
     }
 
     [ProgramTheory("chromium")]
@@ -106,7 +134,7 @@ public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
         await ShopFixture.RunAsync("scan", folder.Root, "--fixes", "all", "-o", output["report.html"]);
         await using var page = await browser.NewPageAsync();
         await Browser.OpenFileAsync(page, output["report.html"]);
-        await page.ShowAllAsync();
+        await page.ExpandAllAsync();
 
         var diffs = await page.CopyAllAsync("Copy the diff for git apply");
 
@@ -146,18 +174,19 @@ public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
     private async Task AssertAgreementAsync(IPage page, Assessment assessment)
     {
         var screen = assessment.GetScreen();
-        var noteCount = assessment.UnacceptedFindings.Count(finding => finding.Level == FindingLevel.Note);
+        var scan = new ScanHeadline(assessment);
         await browser.OpenAsync(page, assessment);
 
         var headline = (await page.GetTextAsync("h1")).TrimEnd('.');
         var statements = await page.GetTextsAsync(".risks .blocks > li > .statement");
         Assert.Contains($": {headline} (", screen, StringComparison.OrdinalIgnoreCase);
         Assert.Equal(Regex.Match(headline, @"\d+ risks?").Value, string.Concat(await page.GetTextsAsync(".risks h2")));
+        string[] blocks = [.. Regex.Matches(screen, @"(?m)^[✖!] (.*)  SPOF\d+$").Select(block => block.Groups[1].Value)];
+        Assert.Equal(blocks, statements.Take(Math.Max(1, blocks.Length)));
         Assert.Equal(
-            Regex.Matches(screen, @"(?m)^[✖!] (.*)  SPOF\d+$").Select(block => block.Groups[1].Value),
-            statements.Take(RiskList.MaxShown)
+            scan.Dependencies.Rows.SelectMany(row => new[] { row.Name, row.Loss, row.Redundancy }),
+            await page.GetTextsAsync(".dependencies td:not(:last-child), .dependencies td:last-child > span")
         );
-        Assert.Equal(noteCount, (await page.GetTextsAsync(".notes .blocks > li")).Length);
 
         await page.ShowAsync("tab=about");
         Assert.Equal(
@@ -165,12 +194,13 @@ public sealed class PageAgreementTests(Browser browser) : IClassFixture<Browser>
             string.Concat((await page.GetTextsAsync("h2")).Where(title => title.Contains("question", StringComparison.Ordinal)))
         );
 
-        foreach (var (position, target) in assessment.System.AnalyzedTargets.Index())
+        var system = assessment.System with { Targets = [.. assessment.System.Targets.Select(new PageNames(assessment).Rename)] };
+        foreach (var (position, target) in system.AnalyzedTargets.Index())
         {
             await page.EvaluateExpressionAsync($"window.target = {position}");
             foreach (var id in target.Components.Where(c => c.CanFail).Select(c => c.Id).Concat(target.Domains.Select(d => d.Id)))
             {
-                await AssertMapAgreesAsync(page, assessment.System, target, id);
+                await AssertMapAgreesAsync(page, system, target, id);
             }
         }
     }

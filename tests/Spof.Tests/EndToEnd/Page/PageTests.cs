@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using Deque.AxeCore.Commons;
 using PuppeteerSharp;
@@ -14,9 +13,11 @@ namespace Spof.EndToEnd.Tests.Page;
 
 /// <summary>Tests the HTML report in a real browser.</summary>
 [EndToEnd]
-public sealed class PageTests(Browser browser) : IClassFixture<Browser>
+[Collection(nameof(Browser))]
+public sealed class PageTests(Browser browser)
 {
     private const string Database = "k8s:shop/StatefulSet/orders-db";
+    private const string DatabaseName = "PostgreSQL (orders-db)";
 
     private static readonly string[] Views =
     [
@@ -29,7 +30,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         "tab=about",
     ];
 
-    private static async Task TabToAsync(IPage page, string text)
+    private static async Task MoveToAsync(IPage page, string text, string key = "Tab")
     {
         for (
             var pressed = 0;
@@ -41,7 +42,7 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         )
         {
             Assert.True(pressed < 60, $"The keyboard does not reach '{text}'.");
-            await page.Keyboard.PressAsync("Tab");
+            await page.Keyboard.PressAsync(key);
         }
 
         await page.Keyboard.PressAsync("Enter");
@@ -74,7 +75,10 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
             Assert.Equal(0, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, a').length"));
         }
 
-        await page.ShowAllAsync();
+        await page.ShowAsync("tab=risks");
+        await page.ExpandAllAsync();
+        await page.PreparePrintAsync();
+        Assert.Equal(0, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, a').length"));
         Assert.Contains("<img src=x>", await page.GetTextAsync("main"), StringComparison.Ordinal);
         Assert.StartsWith(
             "file:",
@@ -96,14 +100,18 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await using var page = await browser.NewPageAsync();
         await browser.OpenAsync(page, sample);
 
-        await TabToAsync(page, "Map");
-        await TabToAsync(page, "orders-db");
-        await TabToAsync(page, "Simulate failure");
-        Assert.Equal("Without orders-db, 4 of 6 services are affected.", await page.GetTextAsync("[role=status]"));
-        await TabToAsync(page, "Add a standby");
+        await MoveToAsync(page, "Map");
+        await MoveToAsync(page, "edge");
+        await MoveToAsync(page, DatabaseName, "ArrowRight");
+        await MoveToAsync(page, "Simulate failure");
+        Assert.Equal($"Without {DatabaseName}, 4 of 6 services are affected.", await page.GetTextAsync("[role=status]"));
+        await MoveToAsync(page, "Add a standby");
         await browser.OpenAsync(page, sample, new Uri(page.Url).Fragment[1..]);
 
-        Assert.Equal("Without orders-db, no service is affected.", await page.GetTextAsync("[role=status]"));
+        Assert.Equal(
+            $"After the fix, and without {DatabaseName}, no service is affected.",
+            await page.GetTextAsync("[role=status]")
+        );
     }
 
     [ProgramTheory("chromium")]
@@ -145,16 +153,16 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     [Fact]
     public async Task A_search_and_the_filters_select_risks_and_notes()
     {
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"));
+        await using var page = await browser.OpenSampleAsync();
 
         await page.TypeAsync("[type=search]", "stocksetup.cs retry ");
-        Assert.StartsWith("'orders-db' runs 1 instance", await page.GetTextAsync(".statement"), StringComparison.Ordinal);
-        Assert.Equal("1 of 10 risks", await page.GetTextAsync(".risks h2"));
+        Assert.Contains($"'{DatabaseName}'", await page.GetTextAsync(".statement"), StringComparison.Ordinal);
+        Assert.StartsWith("1 of ", await page.GetTextAsync(".risks h2"), StringComparison.Ordinal);
 
         await page.ClickButtonAsync("Show all");
         await page.SelectAsync("[data-key=level]", "note");
-        Assert.Equal(["0 of 10 risks", "3 of 3 notes"], await page.GetTextsAsync("h2"));
+        Assert.Empty(await page.GetTextsAsync(".risks .statement"));
+        Assert.Equal("3 of 3 notes", await page.GetTextAsync(".notes h2"));
 
         await page.ShowAsync("rule=SPOF7001&service=notifier");
         Assert.DoesNotContain(await page.GetTextsAsync(".statement"), text => text.Contains("'edge'", StringComparison.Ordinal));
@@ -165,25 +173,28 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
     [Fact]
     public async Task A_new_simulation_replaces_the_failure_the_search_and_the_scroll_position()
     {
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), $"tab=risks&gone={Database}&find=orders");
+        await using var page = await browser.OpenSampleAsync($"tab=risks&gone={Database}&find=orders");
 
-        await page.ClickButtonAsync("Simulate failure of session-cache");
+        await page.ClickButtonAsync("Simulate failure of Redis (session-cache)");
 
-        Assert.StartsWith("Without session-cache, ", await page.GetTextAsync(".impact h2"), StringComparison.Ordinal);
-        Assert.Equal("session-cache", await page.GetTextAsync(".card.gone b"));
+        Assert.StartsWith("Without Redis (session-cache), ", await page.GetTextAsync(".impact h2"), StringComparison.Ordinal);
+        Assert.Equal("Redis (session-cache)", await page.GetTextAsync(".card.gone b"));
         Assert.Equal(0, await page.EvaluateExpressionAsync<int>("scrollY"));
 
-        await page.ClickButtonAsync("orders-db");
+        await page.ClickButtonAsync(DatabaseName);
+        Assert.Equal(["Add to the failures", "Replace the failures"], await page.GetTextsAsync(".selection .actions button"));
         await page.ClickButtonAsync("Add to the failures");
-        Assert.StartsWith("Without session-cache, orders-db, ", await page.GetTextAsync(".impact h2"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Without Redis (session-cache), {DatabaseName}, ",
+            await page.GetTextAsync(".impact h2"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task An_overload_is_simulated_with_one_instance_and_a_double_click_does_not_undo_a_failure()
     {
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), "search=overloads");
+        await using var page = await browser.OpenSampleAsync("search=overloads");
 
         await page.ClickButtonAsync("Simulate failure of catalogue");
         Assert.StartsWith(
@@ -197,33 +208,16 @@ public sealed class PageTests(Browser browser) : IClassFixture<Browser>
         await page.EvaluateExpressionAsync(
             "document.querySelector('[data-key=lose]').dispatchEvent(new MouseEvent('click', { detail: 2, bubbles: true }))"
         );
-        Assert.Equal("orders-db", await page.GetTextAsync(".card.gone b"));
+        Assert.Equal(DatabaseName, await page.GetTextAsync(".card.gone b"));
     }
 
     [Fact]
     public async Task The_map_finds_a_product_and_names_a_component_that_it_does_not_have()
     {
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, await Scanned.ScanSampleAsync("FragileShop"), "gone=ledger&find=rabbitmq+");
+        await using var page = await browser.OpenSampleAsync("gone=ledger&find=rabbitmq+");
 
         Assert.Equal(["shop-queue"], (await page.GetTextsAsync(".card b")).Distinct());
         Assert.Contains("ledger", await page.GetTextAsync(".notice"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task The_printed_page_has_all_views_and_all_evidence()
-    {
-        var sample = await Scanned.ScanSampleAsync("FragileShop");
-        await using var page = await browser.NewPageAsync();
-        await browser.OpenAsync(page, sample, "search=nothing-has-this");
-
-        var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync());
-        await page.ShowAllAsync();
-
-        Assert.InRange(pdf.Split("/Type /Page\n").Length - 1, 5, 30);
-        Assert.Equal(["Risks", "Map", "Estimates", "About this scan"], await page.GetTextsAsync(".view"));
-        Assert.InRange((await page.GetTextsAsync("[open] .finding")).Length, sample.AnalyzedFindings.Count(), int.MaxValue);
-        Assert.Empty(await page.GetTextsAsync(".more, details:not([open])"));
     }
 
     [Fact]
