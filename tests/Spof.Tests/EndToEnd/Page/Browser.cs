@@ -30,6 +30,8 @@ public sealed class Browser : IAsyncLifetime
                     ExecutablePath = path,
                     Browser = IsFirefox ? SupportedBrowser.Firefox : SupportedBrowser.Chrome,
                     Args = IsFirefox ? [] : chromiumArguments,
+                    // Firefox must not look for updates or experiments.
+                    ExtraPrefsFirefox = new() { ["network.dns.disabled"] = true },
                     Timeout = 300_000,
                     ProtocolTimeout = 300_000,
                 }

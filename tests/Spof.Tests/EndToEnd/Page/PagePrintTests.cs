@@ -22,7 +22,12 @@ public sealed class PagePrintTests(Browser browser)
         var pdf = Encoding.Latin1.GetString(await page.PdfDataAsync(new() { Format = PaperFormat.A4 }));
         await page.PreparePrintAsync();
 
-        Assert.InRange(Regex.Count(pdf, @"/Type\s*/Page\b"), 2, 5);
+        // Firefox compresses the list of pages.
+        if (!browser.IsFirefox)
+        {
+            Assert.InRange(Regex.Count(pdf, @"/Type\s*/Page\b"), 2, 5);
+        }
+
         Assert.Equal(servers, await page.GetTextsAsync("#paper .dependencies td:first-child"));
         Assert.Equal(risks, await page.GetTextsAsync("#paper .statement"));
         Assert.Equal(cards, await page.GetTextsAsync("#paper .card"));

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
 using PuppeteerSharp;
 using Spof.Analysis;
@@ -80,12 +81,10 @@ public sealed class PageTests(Browser browser)
         await page.PreparePrintAsync();
         Assert.Equal(0, await page.EvaluateExpressionAsync<int>("document.querySelectorAll('img, a').length"));
         Assert.Contains("<img src=x>", await page.GetTextAsync("main"), StringComparison.Ordinal);
-        Assert.StartsWith(
-            "file:",
-            Assert.Single(requests, url => !url.StartsWith("data:", StringComparison.Ordinal)),
-            StringComparison.Ordinal
-        );
-        Assert.Empty(complaints);
+        Assert.All(requests, url => Assert.Matches($"^(data:|{Regex.Escape(page.Url.Split('#')[0])})", url));
+
+        // Firefox logs the time stamp that the benchmark reads.
+        Assert.Empty(complaints.Except(["first view"]));
         Assert.False(
             await page.EvaluateExpressionAsync<bool>(
                 "document.body.append(Object.assign(document.createElement('script'), { text: 'window.ran = true' })), 'ran' in window"
