@@ -92,7 +92,8 @@ internal static class FindingText
         {
             { Routes: > 0, Scope: not LossScope.Part } =>
                 $"All {Phrases.FormatCount(loss.Routes, "route", "routes")} may be down.",
-            { Routes: > 0 } => $"{Phrases.FormatCount(loss.Routes, $"{more}route", $"{more}routes")} may be down.",
+            { Routes: > 0 } =>
+                $"{Phrases.FormatCount(loss.Routes, $"{more}route", $"{more}routes")} that users call may be down.",
             { Jobs: > 0 } => $"{Phrases.FormatCount(loss.Jobs, $"{more}job", $"{more}jobs")} may be down.",
             _ => null,
         };

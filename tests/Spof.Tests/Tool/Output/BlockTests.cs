@@ -131,8 +131,8 @@ public sealed class BlockTests
     }
 
     [Theory]
-    [InlineData(Query, "", "1 more route may be down.")]
-    [InlineData("", "app.Services.GetRequiredService<Db>().Database.Migrate();", "1 route may be down.")]
+    [InlineData(Query, "", "1 more route that users call may be down.")]
+    [InlineData("", "app.Services.GetRequiredService<Db>().Database.Migrate();", "1 route that users call may be down.")]
     public async Task The_full_text_of_a_lower_bound_has_its_upper_bound(string route, string startup, string expected)
     {
         const string Possible = """
