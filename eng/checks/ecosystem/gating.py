@@ -37,5 +37,5 @@ def check(change: Change, _original: Claims, copy: SystemCopy) -> list[Violation
     exit_code, comment = copy.run_with_exit_code("scan", "--root", ".", "--since", baseline, "--format", "comment")
     if change.kind.startswith(HARMFUL):
         return [] if exit_code else [Violation("passed", "", is_all_clear=True)]
-    rows = [line.replace("|", "") for line in comment.splitlines() if line.startswith(("| new", "| worse"))]
+    rows = [line.replace("|", "") for line in comment.splitlines() if line.startswith(("✖", "!", "| new", "| worse"))]
     return [Violation(f"exit code {exit_code}", "".join(rows[:1]))] if exit_code else []

@@ -43,7 +43,7 @@ internal sealed class DeploymentDependentFindingMapper(FactContext context, Canc
         }
 
         var node = finding.Location.SourceTree!.GetRoot(cancellationToken).FindNode(finding.Location.SourceSpan);
-        var isInBranch = RegistrationConditions.IsConditional(node);
+        var isInBranch = !finding.IsAtRequestCode && RegistrationConditions.IsConditional(node);
 
         // A setting in a caller often leaves the jobs to one of several programs.
         var runsJobs = node is TypeDeclarationSyntax || mapped.Properties.ContainsKey(Shared.FindingKeys.RunsJobs);

@@ -27,6 +27,9 @@ internal sealed record RuleFinding(
     /// </summary>
     public bool DependsOnDeployment { get; init; }
 
+    /// <summary>True if the location runs for requests, so that a branch around it is no choice between deployments.</summary>
+    public bool IsAtRequestCode { get; init; }
+
     /// <summary>One of the <see cref="ClientIds"/> of its client; null if the finding is about none.</summary>
     public string? ClientId { get; init; }
 

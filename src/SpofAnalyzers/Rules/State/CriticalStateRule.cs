@@ -175,6 +175,7 @@ internal sealed class CriticalStateRule() : InProcessStateRule(Rule)
             .WithProperty(FindingKeys.IsAlternative, fact.IsAlternative ? "true" : null) with
         {
             DependsOnDeployment = fact.IsAlternative,
+            IsAtRequestCode = fact.Memory.CanExpire,
         };
         if (evidence is { IsCertain: false } or { Harm: StateHarm.None })
         {

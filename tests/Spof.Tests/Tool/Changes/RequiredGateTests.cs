@@ -41,6 +41,34 @@ public sealed class RequiredGateTests : IDisposable
     }
 
     [Theory]
+    [InlineData(2, 1)]
+    [InlineData(1, 0)]
+    public async Task A_cache_that_one_of_several_instances_evicts_fails(int replicas, int exitCode)
+    {
+        const string Routes = """
+            app.MapGet("/door/{id}", (string id, IMemoryCache cache) =>
+            {
+                if (!cache.TryGetValue(id, out string? rights))
+                {
+                    rights = File.ReadAllText("/shared/" + id);
+                    cache.Set(id, rights, TimeSpan.FromHours(8));
+                }
+
+                return rights;
+            });
+            app.MapDelete("/door/{id}", (string id, IMemoryCache cache) => { File.Delete("/shared/" + id); cache.Remove(id); });
+            """;
+        await CommitAsync(
+            new SmallSystem().AddProgram("desk", "builder.Services.AddMemoryCache();", Route).Deploy("desk", replicas)
+        );
+
+        Replace("desk/Program.cs", Route, Routes);
+        Replace("desk/Program.cs", "var builder", "using Microsoft.Extensions.Caching.Memory;\nvar builder");
+
+        await AssertGateAsync(exitCode);
+    }
+
+    [Theory]
     [InlineData("DB_PORT: 5432", "DB_PORT: 5433", 1)]
     [InlineData("MAIL_PORT: 25", "MAIL_PORT: 26", 0)]
     public async Task A_wrong_port_in_the_setting_beside_the_host_fails(string before, string after, int exitCode)
