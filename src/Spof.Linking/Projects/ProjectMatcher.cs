@@ -96,7 +96,7 @@ internal sealed class ProjectMatcher
 
     /// <summary>A function app runs no web program, whatever their names and settings have in common.</summary>
     private static bool CanRun(WorkloadDeclaration workload, DeployedProject match) =>
-        workload.Cloud is not { IsWorker: true }
+        workload.Cloud is not { IsFunctionApp: true }
         || match is not { Project.Kind: ProjectKind.Web, Container: { Image: null, Build: null } };
 
     private static bool IsServiceContainer(WorkloadDeclaration workload, ContainerDeclaration container) =>

@@ -159,6 +159,7 @@ internal sealed partial class CloudRedundancy(CatalogResource resource, Symbolic
         {
             IsManaged = _isManaged,
             IsWorker = resource["worker"].Data is true,
+            IsFunctionApp = resource["is_function"].Data is true,
             SharesDataProtectionKeys = resource["shares_keys"].Data is true,
             UnknownKeySharingReason = resource["shares_keys"].Unknown?.Reason,
             IsVirtualMachine = !resource["script"].IsNull,

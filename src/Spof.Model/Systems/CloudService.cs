@@ -16,6 +16,10 @@ public sealed record CloudService(string Type)
     [JsonIgnore]
     public bool IsWorker { get; init; }
 
+    /// <summary>True for an Azure function app.</summary>
+    [JsonIgnore]
+    public bool IsFunctionApp { get; init; }
+
     /// <summary>True for a proxy that runs in all regions, and that can fail in all of them at once.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsGlobal { get; init; }

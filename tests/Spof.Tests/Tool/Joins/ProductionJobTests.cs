@@ -192,14 +192,14 @@ public sealed class ProductionJobTests
         Assert.Equal(["Billing", "front"], programs.Select(c => c.Name).Distinct().Order(StringComparer.Ordinal));
     }
 
-    [Fact]
-    public async Task A_function_app_does_not_run_the_web_program_whose_name_it_has()
+    [Theory]
+    [InlineData("azurerm_linux_function_app", false)]
+    [InlineData("aws_ecs_service", true)]
+    public async Task A_function_app_does_not_run_the_web_program_whose_name_it_has(string type, bool runsIt)
     {
-        const string App = """resource "azurerm_linux_function_app" "desk" { name = "desk" }""";
+        var scanned = await CreateDesk().AddFile("main.tf", $$"""resource "{{type}}" "desk" { name = "desk" }""").ScanAsync();
 
-        var scanned = (await CreateDesk().AddFile("main.tf", App).ScanAsync()).System;
-
-        Assert.Equal("desk", Assert.Single(scanned.UnjoinedPrograms).Text);
+        Assert.Equal(runsIt, !scanned.System.UnjoinedPrograms.Any());
     }
 
     [Theory]
