@@ -209,6 +209,7 @@ internal sealed partial class AppModel : InterpretedObject, ILibraryEmulator
             Evaluation.AddGap(call.At, $"the deployment of '{resource.Name}' is unknown, because '{call.Name}' is not supported");
         }
 
+        resource.Calls.Add(call);
         ReadArguments(resource, call);
         return resource;
     }

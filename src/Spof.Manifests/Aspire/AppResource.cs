@@ -38,6 +38,9 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
 
     public List<Value> CommandLine { get; } = [];
 
+    /// <summary>The call that added the resource, unless it is a child, and then the calls on its builder.</summary>
+    public List<InterpretedCall> Calls { get; } = [];
+
     /// <summary>The routes of a YARP resource in configuration form, each with its cluster under <c>Cluster</c>.</summary>
     public List<Value> Routes { get; } = [];
 
@@ -146,8 +149,11 @@ internal sealed class AppResource(AppModel model, string name, HostingIntegratio
     public Evidence ToEvidence(SourcePosition? location = null, string? text = null) =>
         new(EvidenceLayer.Manifest, location ?? at, text ?? $"'{name}' in the app model");
 
-    public override Value? Invoke(InterpretedCall call) =>
-        new ResourceBuilderCallHandler(model, this, call with { At = call.At ?? at }).Evaluate();
+    public override Value? Invoke(InterpretedCall call)
+    {
+        Calls.Add(call);
+        return new ResourceBuilderCallHandler(model, this, call with { At = call.At ?? at }).Evaluate();
+    }
 
     public override bool? IsOfType(string type) =>
         type switch

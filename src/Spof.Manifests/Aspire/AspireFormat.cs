@@ -55,6 +55,12 @@ internal sealed class AspireFormat : IManifestFormat
             }
             scanContext.AppHostConfigurationKeys.UnionWith(model.Configuration.RequestedKeys);
             AddTarget(model, isVariant: model.IsPublishMode != isPublished, scanContext);
+            if (!model.IsPublishMode && scanContext.Sources?.Development is { } development)
+            {
+                model.Evaluation.RunIsolated(null, () =>
+                    development.AppHosts.Add(new AspireDevelopmentReader(model, development).Read())
+                );
+            }
         }
     }
 

@@ -12,6 +12,10 @@ internal sealed class ComposeEnvironment
     /// <summary>The env files that were read.</summary>
     public IReadOnlyList<SharedWorkloadResource> Files => _files;
 
+    /// <summary>The unredacted variables whose values the files determine.</summary>
+    public IEnumerable<(string Name, string Value)> KnownValues =>
+        _namesInOrder.Where(name => _entries[name].Value.IsKnown).Select(name => (name, _entries[name].Value.Text));
+
     public EnvironmentEntry? this[string name] => _entries.GetValueOrDefault(name);
 
     public EnvVariable? Find(string name) =>

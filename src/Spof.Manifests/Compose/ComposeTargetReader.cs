@@ -33,6 +33,14 @@ internal sealed class ComposeTargetReader(
         var proxies = new ComposeProxyRouteReader(parsers, views, _context);
         var routes = services.Zip(views, (s, view) => (Service: s, Proxy: proxies.ReadRoutes(s, view))).ToList();
         scanContext.AddGaps(routes.SelectMany(r => r.Proxy.Gaps));
+        if (
+            scanContext.Sources?.Development is { } development
+            && startCommands.Count == 0
+            && ComposeDevelopmentReader.Read(group, services, service => IsJob(service, awaitedJobIds)) is { } setup
+        )
+        {
+            development.ComposeProjects.Add(setup);
+        }
 
         return new TargetDeclaration
         {

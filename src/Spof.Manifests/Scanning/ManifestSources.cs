@@ -9,6 +9,9 @@ namespace Spof.Manifests.Scanning;
 /// <summary>Records what each workload was read from, so that its declaration can be edited.</summary>
 public sealed class ManifestSources
 {
+    /// <summary>Receives the setups of developers; null if they are not needed.</summary>
+    public DevelopmentSetups? Development { get; init; }
+
     internal List<WorkloadSource> Workloads { get; } = [];
 
     /// <summary>The rendered charts and overlays of all environments.</summary>
@@ -25,6 +28,7 @@ public sealed class ManifestSources
         ScanContext = scanContext;
         Secrets = new();
         Workloads.Clear();
+        Development?.Clear();
     }
 }
 
