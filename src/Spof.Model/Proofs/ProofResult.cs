@@ -81,6 +81,9 @@ public sealed record Outcome(OutcomeKind Kind, string Description, double Second
 
     /// <summary>True if the program refused the request because of a rate limit, which says nothing about an outage.</summary>
     public bool IsRateLimited => Status == 429 && !IsSuccess;
+
+    /// <summary>Returns the description, with the exception if there is one.</summary>
+    public string DescribeWithException() => Exception is null ? Description : $"{Description} after {Exception}";
 }
 
 /// <summary>Specifies whether a request checks the health of a program.</summary>
@@ -154,12 +157,6 @@ public sealed record Claim(string Dependency, string Program, string Subject, Pr
 
     /// <summary>True if an outcome decided the claim.</summary>
     public bool IsDecided => Verdict is not (ClaimVerdict.NotTested or ClaimVerdict.Unanswered);
-
-    /// <summary>True if something fails that the scan predicted to work, or if a program unexpectedly does not recover.</summary>
-    public bool IsUnexpectedFailure =>
-        this
-            is { Verdict: ClaimVerdict.Refuted, Prediction: Prediction.Works }
-                or { Verdict: ClaimVerdict.Observed, Phase: ProofPhase.Recovery, Outcome.IsSuccess: false };
 }
 
 /// <summary>A dependency that a request called.</summary>
@@ -180,7 +177,11 @@ public sealed record RequestTrace(
     Outcome Outcome,
     ImmutableArray<TracedCall> Calls,
     SourcePosition? RequestAt
-);
+)
+{
+    /// <summary>True if it checks the health of the program.</summary>
+    public bool IsProbe { get; init; }
+}
 
 /// <summary>The result of <c>spof prove</c>.</summary>
 /// <param name="Traces">One trace for each request.</param>
@@ -194,6 +195,12 @@ public sealed record ProofResult(
 {
     /// <summary>The length of a short outage, in seconds.</summary>
     public const int ShortOutageSeconds = 3;
+
+    /// <summary>True if the run had no outages.</summary>
+    public bool IsTraceOnly { get; init; }
+
+    /// <summary>True if the requests were traced, and the scan predicts that a route calls a dependency that the run tests.</summary>
+    public bool ExpectsCalls { get; init; }
 
     /// <summary>The number of the tested routes that failed during a short outage in the previous run, by dependency.</summary>
     public ImmutableDictionary<string, int> EarlierShortOutageFailures { get; init; } = [];
@@ -210,68 +217,9 @@ public sealed record ProofResult(
         && FindBrokenRequest() is null
         && !Claims.Any(claim => claim.Program == run.Program && claim is { IsAboutInstances: true, Outcome.IsSuccess: false });
 
-    /// <summary>Returns why the run proves too little, as a sentence; null if it is conclusive.</summary>
-    /// <param name="isTraceOnly">True if the run had no outages.</param>
-    public string? FindInconclusiveReason(bool isTraceOnly)
-    {
-        if (!CrashedPrograms.IsEmpty)
-        {
-            return $"{Phrases.FormatList(CrashedPrograms)} did not keep running without an outage.";
-        }
-
-        if (FindBrokenRequest() is { } broken)
-        {
-            return $"The request at {broken.RequestAt} fails without an outage.";
-        }
-
-        if (isTraceOnly)
-        {
-            return Traces.IsEmpty || Traces.Any(trace => trace.Outcome.IsSuccess) ? null : "No request succeeded.";
-        }
-
-        var outageClaims = Claims.RemoveAll(claim => claim.IsAboutInstances);
-        if (outageClaims.IsEmpty && !InstanceRuns.IsEmpty)
-        {
-            return InstanceRuns.All(run => run.ComparedRoutes > 0)
-                ? null
-                : "No GET route of a program could be compared. Write a request that reads what the others write.";
-        }
-
-        if (!outageClaims.Any(claim => claim.IsDecided))
-        {
-            return "No claim was tested.";
-        }
-
-        var untested = outageClaims
-            .GroupBy(claim => claim.Dependency)
-            .Where(HasOnlyUntestedRoutes)
-            .Select(claims => claims.Key)
-            .ToList();
-        if (untested.Count > 0)
-        {
-            return $"No route that calls {Phrases.FormatList(untested)} was tested. Write a request for one, or set the server to 'none'.";
-        }
-
-        // A failing request may call a dependency that the scan did not find, and then has no claim.
-        var hasWorkingCall = Traces.Any(trace => trace is { Outcome.IsSuccess: true, Calls.IsEmpty: false });
-        return hasWorkingCall || Traces.All(trace => trace.Outcome.IsSuccess)
-            ? null
-            : "Each request that may call a dependency fails without an outage.";
-    }
-
-    private RequestTrace? FindBrokenRequest() =>
+    /// <summary>Returns the first request of the user that fails without an outage; null if there is none.</summary>
+    public RequestTrace? FindBrokenRequest() =>
         Traces.FirstOrDefault(trace => trace is { RequestAt: not null, Outcome.IsSuccess: false });
-
-    /// <summary>Probes, the start, and routes that work without calling the dependency say nothing about the routes that call it.</summary>
-    private static bool HasOnlyUntestedRoutes(IEnumerable<Claim> claims)
-    {
-        var routes = claims
-            .Where(claim => claim is { Probe: ProbeKind.None, IsOutOfScope: false })
-            .Where(claim => claim.Subject is not (Claim.StartupSubject or Claim.ProcessSubject))
-            .Where(claim => claim is not { Calls: CallFrequency.Never, IsDecided: true, Outcome.IsSuccess: true })
-            .ToList();
-        return routes.Count > 0 && !routes.Exists(claim => claim.IsDecided);
-    }
 }
 
 public static class ProofPhaseExtensions

@@ -16,7 +16,11 @@ internal sealed record TestUser(
     ImmutableArray<string> Roles,
     ImmutableArray<string> Scopes,
     ImmutableDictionary<string, string> Claims
-);
+)
+{
+    /// <summary>Gets the user whose audiences and roles come from the settings of the programs.</summary>
+    public static TestUser Default { get; } = new([], [], [], []);
+}
 
 /// <summary>An OpenID Connect provider for one run. Its key exists only in memory, and it answers below any path.</summary>
 internal sealed class TestIssuer : IDisposable

@@ -17,6 +17,10 @@ internal sealed class AddressPolicy(
 {
     public static bool IsHttp(EndpointAddress endpoint) => endpoint.Scheme?.StartsWith("http", StringComparison.Ordinal) == true;
 
+    /// <summary>Determines whether a setting leads to a server that is not on loopback, and that no proxy can block.</summary>
+    public static bool IsRemoteServer(string key, string value) =>
+        SettingFactory.Create(key, value, evidence: []).Endpoints.Any(e => MayConnectDirectly(e) && !Loopback.Contains(e.Host));
+
     public bool IsAllowed(string host) =>
         Loopback.Contains(host) || allowedHosts.Contains(host, StringComparer.OrdinalIgnoreCase);
 

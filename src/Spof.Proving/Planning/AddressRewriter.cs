@@ -43,6 +43,30 @@ internal static partial class AddressRewriter
         return string.Join(',', [authority, .. options, .. timeouts]);
     }
 
+    /// <summary>Replaces the user and the password in a URL or connection string. Any other value stays as it is.</summary>
+    public static string ReplaceLogin(string value, ConnectionProvider provider, ServerLogin login)
+    {
+        switch (EndpointParser.Parse(value, provider).Form)
+        {
+            case AddressForm.Uri:
+                return Url.Replace(value, $"${{scheme}}://{login.FormatUserInfo()}${{authority}}", count: 1);
+            case AddressForm.RedisConfiguration:
+                return string.Join(
+                    ',',
+                    value.Split(',').Where(item => item.Split('=') is not [var key, _, ..] || !IsLoginKey(key))
+                );
+            case AddressForm.ConnectionString:
+                var builder = new DbConnectionStringBuilder { ConnectionString = value };
+                builder.Keys.Cast<string>().Where(IsLoginKey).ToList().ForEach(key => builder.Remove(key));
+                (builder["User ID"], builder["Password"]) = (login.User, login.Password);
+                return builder.ConnectionString;
+            default:
+                return value;
+        }
+
+        static bool IsLoginKey(string key) => Redaction.IsUserKey(key) || Redaction.IsSecretKey(key);
+    }
+
     /// <summary>Returns a URL for a program or stub, which serve plain HTTP. It keeps the path and query of a value.</summary>
     public static string RewriteAsHttp(string? value, IPEndPoint relay) => ReplaceOrigin(value, $"http://{relay}");
 

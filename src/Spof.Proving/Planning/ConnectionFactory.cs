@@ -39,7 +39,9 @@ internal sealed class ConnectionFactory(PlannedProgram program, ProofSettings se
     )
     {
         var format = server.ConnectionStringFormat;
-        var value = Configuration.Find(key) ?? CreateDefaultValue(literal, server, dependency);
+        var value = Configuration.Find(key) ?? CreateDefaultValue(key, literal, server, dependency);
+        var login = settings.Containers.Contains(dependency.Name) ? ServerImage.Find(server)?.JobLogin : null;
+        value = value is null || login is null ? value : AddressRewriter.ReplaceLogin(value, format, login);
         var parsed = EndpointParser.Parse(value ?? "", format);
         if (value is null || parsed.Endpoints is not [var endpoint, ..] || IsBlockedByProxy(endpoint, dependency))
         {
@@ -55,7 +57,8 @@ internal sealed class ConnectionFactory(PlannedProgram program, ProofSettings se
         var portKey = parsed.Form == AddressForm.Word ? Configuration.FindPortKey(key) : null;
         var port = portKey is null ? endpoint.Port : Configuration.FindPort(key);
         port ??= GetDefaultPort(endpoint.Scheme, server);
-        if (policy.FindServer(dependency, endpoint.Host, port, $"its setting '{key}'") is not { } address)
+        var serverPort = portKey is null ? Configuration.FindPublishedPort(key) ?? port : port;
+        if (policy.FindServer(dependency, endpoint.Host, serverPort, $"its setting '{key}'") is not { } address)
         {
             return null;
         }
@@ -66,16 +69,20 @@ internal sealed class ConnectionFactory(PlannedProgram program, ProofSettings se
             return connection with { CreateSettings = relay => [(key, AddressRewriter.Rewrite(value, format, relay, timeouts))] };
         }
 
+        var loginSettings = login is null ? [] : CreateLoginSettings(key, login);
         if (portKey is not null)
         {
-            return connection with { CreateSettings = relay => [(key, $"{relay.Address}"), (portKey, $"{relay.Port}")] };
+            return connection with
+            {
+                CreateSettings = relay => [(key, $"{relay.Address}"), (portKey, $"{relay.Port}"), .. loginSettings],
+            };
         }
 
         return connection with
         {
             FixedPort = port ?? address.Port,
             NeedsOwnAddress = true,
-            CreateSettings = relay => [(key, $"{relay.Address}")],
+            CreateSettings = relay => [(key, $"{relay.Address}"), .. loginSettings],
         };
     }
 
@@ -123,9 +130,40 @@ internal sealed class ConnectionFactory(PlannedProgram program, ProofSettings se
         || (server == Server.Redis && value.Contains("serviceName=", StringComparison.OrdinalIgnoreCase))
         || (server.HasMemberDiscovery && value.Contains("replicaSet=", StringComparison.OrdinalIgnoreCase));
 
-    /// <summary>Returns a value for a key that no local file sets, if the address alone is enough to connect.</summary>
-    private string? CreateDefaultValue(EndpointAddress? literal, Server server, PlannedDependency dependency)
+    /// <summary>Returns the settings beside a host key that hold its user and its password.</summary>
+    private List<(string, string)> CreateLoginSettings(string hostKey, ServerLogin login)
     {
+        (string Word, string? Value)[] parts = [("User", login.User), ("UserName", login.User), ("Password", login.Password)];
+        return
+        [
+            .. from part in parts
+            from key in Configuration.FindRelatedKeys(hostKey, part.Word).Take(1)
+            select (key, part.Value ?? ""),
+        ];
+    }
+
+    /// <summary>Returns the connection string of the container that runs a server, in a CI job or in the development setup.</summary>
+    private string? FindContainerValue(Server server, PlannedDependency dependency)
+    {
+        if (settings.Containers.Contains(dependency.Name) && ServerImage.Find(server) is { } image)
+        {
+            return image.FormatConnectionString("localhost", image.JobLogin, database: null);
+        }
+
+        return Configuration.Development.FindServer(server) is { ConnectionString: { } value } container
+            ? DevelopmentSettings.Localize(value, container, port: null)
+            : null;
+    }
+
+    /// <summary>Returns a value for a key that no local file sets, if a container or the address alone is enough to connect.</summary>
+    private string? CreateDefaultValue(string key, EndpointAddress? literal, Server server, PlannedDependency dependency)
+    {
+        var isHostName = NameTokenizer.SplitIntoWords(key) is [.., "host" or "hostname" or "server"] or [.., "host", "name"];
+        if (!isHostName && FindContainerValue(server, dependency) is { } value && (server.IsRelational || literal is null))
+        {
+            return value;
+        }
+
         var address = settings.Servers.GetValueOrDefault(dependency.Name);
         return server switch
         {

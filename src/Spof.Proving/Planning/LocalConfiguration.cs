@@ -1,33 +1,37 @@
 using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
-using Microsoft.Extensions.Configuration.UserSecrets;
 using Spof.Files;
 using Spof.Shared;
+using static Spof.Proving.Planning.ConfigurationFiles;
 
 namespace Spof.Proving.Planning;
 
 /// <summary>
-/// The configuration that a program has on this machine: its appsettings files, user secrets, first launch profile, and
-/// <c>prove.yml</c>. The values may be secrets. They go only to the program.
+/// The configuration that a program has on this machine: <c>appsettings.json</c>, its development setup, the file of its
+/// environment, its user secrets, its first launch profile, and <c>prove.yml</c>. The values may be secrets. They go only to the program.
 /// </summary>
-internal sealed partial class LocalConfiguration
+internal sealed class LocalConfiguration
 {
+    /// <summary>The hosting startup assembly that starts the development server of a front end with each instance.</summary>
+    private const string SpaProxy = "Microsoft.AspNetCore.SpaProxy";
+
     private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
     private readonly List<(string Key, string Value)> _variables = [];
+    private readonly Dictionary<string, int?> _publishedPorts = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Reads the configuration.</summary>
     /// <param name="root">The repository.</param>
     /// <param name="projectFile">The full path of the project file.</param>
     /// <param name="environment">The environment name; null for that of the launch profile, or else Development.</param>
+    /// <param name="development">What its AppHost or Compose project gives the program.</param>
     /// <param name="overrides">The values from <c>prove.yml</c>, lowest precedence first.</param>
     /// <exception cref="ProofException">A file is not valid JSON or is outside the repository.</exception>
     public LocalConfiguration(
         ScanRoot root,
         string projectFile,
         string? environment,
+        DevelopmentSettings development,
         IEnumerable<KeyValuePair<string, string>> overrides
     )
     {
@@ -41,18 +45,26 @@ internal sealed partial class LocalConfiguration
             ?? launchVariables?["DOTNET_ENVIRONMENT"]
             ?? "Development";
 
-        AddFile(ReadRepositoryFile(root, Path.Join(folder, "appsettings.json")));
-        AddFile(ReadRepositoryFile(root, Path.Join(folder, $"appsettings.{Environment}.json")));
-        var secretsId = UserSecretsId.Match(RegularFile.ReadText(projectFile));
-        if (secretsId.Success && IsDevelopment)
-        {
-            AddFile(ReadJson(PathHelper.GetSecretsPathFromSecretsId(secretsId.Groups[1].Value), "the user secrets"));
-        }
+        Development = development;
 
-        _variables.AddRange((launchVariables?.GetChildren() ?? []).Select(variable => (variable.Key, variable.Value ?? "")));
-        _variables.AddRange(overrides.Select(setting => (setting.Key, setting.Value)));
-        _variables.ForEach(variable => _values[ConfigurationKey.Normalize(variable.Key)] = variable.Value);
+        AddValues(GetValues(ReadRepositoryFile(root, Path.Join(folder, "appsettings.json"))));
+        List<(string Key, string Value)> localFiles =
+        [
+            .. GetValues(ReadRepositoryFile(root, Path.Join(folder, $"appsettings.{Environment}.json"))),
+            .. GetValues(IsDevelopment ? ReadUserSecrets(projectFile) : null),
+        ];
+        AddValues(localFiles);
+        Inherit(localFiles.Where(setting => setting.Value != "").Select(setting => setting.Key));
+        SetVariables(GetValues(launchVariables).Where(variable => variable.Value != SpaProxy));
+        LocalizeContainerAddresses();
+        SetVariables(overrides.Select(setting => (setting.Key, setting.Value)));
+        overrides.ToList().ForEach(setting => _publishedPorts.Remove(ConfigurationKey.Normalize(setting.Key)));
     }
+
+    public DevelopmentSettings Development { get; }
+
+    /// <summary>Gets a value indicating whether the AppHost or Compose project has set a value.</summary>
+    public bool UsesDevelopmentSetup { get; private set; }
 
     public string Environment { get; }
 
@@ -66,9 +78,6 @@ internal sealed partial class LocalConfiguration
 
     /// <summary>Gets the values that the program does not read from a file, lowest precedence first.</summary>
     public IReadOnlyList<(string Key, string Value)> Variables => _variables;
-
-    [GeneratedRegex(@"<UserSecretsId>\s*(\w[\w.-]*)\s*</UserSecretsId>")]
-    private static partial Regex UserSecretsId { get; }
 
     /// <summary>Returns the value of a key or environment variable; null if it is missing or empty.</summary>
     public string? Find(string key) => _values.GetValueOrDefault(ConfigurationKey.Normalize(key)) is [_, ..] value ? value : null;
@@ -90,22 +99,25 @@ internal sealed partial class LocalConfiguration
     /// <summary>
     /// Returns the key that holds the port for a host key, such as <c>RabbitMq:Port</c> or <c>DB_PORT</c>; null if there is none.
     /// </summary>
-    public string? FindPortKey(string hostKey)
+    public string? FindPortKey(string hostKey) =>
+        FindRelatedKeys(hostKey, "Port").FirstOrDefault(key => ushort.TryParse(Find(key), CultureInfo.InvariantCulture, out _));
+
+    /// <summary>Returns the keys beside a host key that end in a word, the most similar first.</summary>
+    public IEnumerable<string> FindRelatedKeys(string hostKey, string word)
     {
         var normalized = ConfigurationKey.Normalize(hostKey);
         var sectionLength = normalized.LastIndexOf(':') + 1;
-        var candidates = Enumerable
-            .Range(sectionLength, normalized.Length - sectionLength + 1)
-            .Reverse()
-            .Select(length => normalized[..length] + "Port");
 
         // An environment variable must keep its case.
-        return candidates
-            .Where(key => ushort.TryParse(Find(key), CultureInfo.InvariantCulture, out _))
-            .Where(key => key.Length > "Port".Length || normalized.Equals("Host", StringComparison.OrdinalIgnoreCase))
-            .Select(key => Values.Keys.First(other => other.Equals(key, StringComparison.OrdinalIgnoreCase)))
-            .FirstOrDefault();
+        return from length in Enumerable.Range(sectionLength, normalized.Length - sectionLength + 1).Reverse()
+            where length > 0 || normalized.Equals("Host", StringComparison.OrdinalIgnoreCase)
+            from key in Values.Keys
+            where key.Equals(normalized[..length] + word, StringComparison.OrdinalIgnoreCase)
+            select key;
     }
+
+    /// <summary>Returns the published port of the container that a host key has named; null if it has named none.</summary>
+    public int? FindPublishedPort(string hostKey) => _publishedPorts.GetValueOrDefault(ConfigurationKey.Normalize(hostKey));
 
     public int? FindPort(string hostKey) =>
         FindPortKey(hostKey) is { } key ? int.Parse(Find(key)!, CultureInfo.InvariantCulture) : null;
@@ -118,7 +130,7 @@ internal sealed partial class LocalConfiguration
         var values = _values.Where(setting => setting.Value.Length >= MinLength || Redaction.IsSecretKey(setting.Key));
         var secrets = values
             .Select(setting => setting.Value)
-            .Concat(_values.Values.SelectMany(FindCredentials))
+            .Concat(_values.Values.Concat(Development.Servers.Select(s => s.ConnectionString ?? "")).SelectMany(FindCredentials))
             .SelectMany(secret => secret.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
             .SelectMany(secret => new[] { secret, Uri.EscapeDataString(secret) });
         foreach (var secret in secrets.Distinct().OrderByDescending(secret => secret.Length))
@@ -141,49 +153,67 @@ internal sealed partial class LocalConfiguration
             : secrets;
     }
 
-    /// <summary>Returns the profiles that <c>dotnet run</c> can use, in the order of the file. It uses the first.</summary>
-    private static List<IConfigurationSection> ReadLaunchProfiles(ScanRoot root, string path)
+    private static IEnumerable<(string Key, string Value)> GetValues(IConfiguration? file) =>
+        from setting in file?.AsEnumerable(makePathsRelative: true) ?? []
+        where setting.Value is not null
+        select (setting.Key, setting.Value);
+
+    private void AddValues(IEnumerable<(string Key, string Value)> settings)
     {
-        var profiles = ReadRepositoryFile(root, path).GetSection("profiles");
-        if (!profiles.Exists())
+        foreach (var (key, value) in settings)
         {
-            return [];
-        }
-
-        // A configuration sorts its keys.
-        using var file = JsonDocument.Parse(
-            RegularFile.ReadText(path),
-            new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true }
-        );
-        var isObject = file.RootElement.TryGetProperty("profiles", out var ordered) && ordered.ValueKind == JsonValueKind.Object;
-        var sections = isObject ? ordered.EnumerateObject().Select(profile => profiles.GetSection(profile.Name)) : [];
-        return [.. sections.Where(profile => profile["commandName"] == "Project")];
-    }
-
-    private static IConfiguration ReadRepositoryFile(ScanRoot root, string path) =>
-        root.Contains(path)
-            ? ReadJson(path, root.GetRelativePath(path))
-            : throw new ProofException($"{root.GetRelativePath(path)} leads outside the repository.");
-
-    private static IConfiguration ReadJson(string path, string displayName)
-    {
-        var text = File.Exists(path) ? RegularFile.ReadText(path) : "{}";
-        try
-        {
-            return new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(text))).Build();
-        }
-        catch (Exception error) when (error is JsonException or FormatException)
-        {
-            var line = (error as JsonException)?.LineNumber ?? 0;
-            throw new ProofException($"{displayName}:{line + 1}: The file is not a valid JSON configuration.");
+            _values[ConfigurationKey.Normalize(key)] = value;
         }
     }
 
-    private void AddFile(IConfiguration file)
+    private void SetVariables(IEnumerable<(string Key, string Value)> variables)
     {
-        foreach (var (key, value) in file.AsEnumerable().Where(setting => setting.Value is not null))
+        var added = variables.ToList();
+        _variables.AddRange(added);
+        AddValues(added);
+    }
+
+    /// <summary>
+    /// Takes the variables of the development setup. The address of a container without a fixed port only fills a gap, and that of
+    /// a remote server is left out.
+    /// </summary>
+    /// <param name="localKeys">The keys that files for this machine set. They take precedence.</param>
+    private void Inherit(IEnumerable<string> localKeys)
+    {
+        var inherited = Development
+            .Variables.ExceptBy(localKeys, variable => ConfigurationKey.Normalize(variable.Key), StringComparer.OrdinalIgnoreCase)
+            .Where(variable =>
+                Development.FindContainer(variable.Key, variable.Value) is var (container, _)
+                    ? !container.PublishedPorts.IsEmpty || Find(variable.Key) is null
+                    : !AddressPolicy.IsRemoteServer(variable.Key, variable.Value)
+            )
+            .ToList();
+        UsesDevelopmentSetup = inherited.Count > 0;
+        SetVariables(inherited);
+    }
+
+    /// <summary>Replaces the names of containers with loopback, and their ports with the published ones.</summary>
+    private void LocalizeContainerAddresses()
+    {
+        foreach (var (key, value) in _values.ToList())
         {
-            _values[key] = value!;
+            if (Development.FindContainer(key, value) is not var (container, port))
+            {
+                continue;
+            }
+
+            UsesDevelopmentSetup = true;
+            if (EndpointParser.Parse(value).Form != AddressForm.Word)
+            {
+                SetVariables([(key, DevelopmentSettings.Localize(value, container, port))]);
+                continue;
+            }
+
+            var localPort = DevelopmentSettings.FindLocalPort(container, FindPort(key));
+            _publishedPorts[key] = localPort;
+            SetVariables(
+                FindPortKey(key) is { } portKey ? [(key, "localhost"), (portKey, $"{localPort}")] : [(key, "localhost")]
+            );
         }
     }
 }

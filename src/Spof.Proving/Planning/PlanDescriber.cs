@@ -20,6 +20,12 @@ internal static class PlanDescriber
     )
     {
         List<(string, string)> rows = [.. plan.Programs.Select(program => ("run", $"{program.Name} ({program.Project.Path})"))];
+        rows.AddRange(
+            from program in plan.Programs
+            where program.Configuration.UsesDevelopmentSetup
+            group program.Name by program.Configuration.Development.Path into names
+            select ("read", $"{names.Key}, for the settings of {Phrases.FormatList(names)}")
+        );
         rows.AddRange(copied.Select(program => ("copy", $"{program.Name}, for a second instance and a restart")));
         foreach (var dependency in plan.Dependencies.Where(dependency => dependency.Program is null))
         {

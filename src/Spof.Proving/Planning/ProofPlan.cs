@@ -74,10 +74,10 @@ internal sealed class PlannedProgram(
 {
     public string Name { get; } = name;
 
-    public string ComponentId { get; } = component.Id;
+    public string ComponentId => component.Id;
 
     /// <inheritdoc cref="Component.LivenessPath"/>
-    public string? LivenessPath { get; } = component.LivenessPath;
+    public string? LivenessPath => component.LivenessPath;
 
     public CodeProject Project { get; } = project;
 
@@ -93,16 +93,19 @@ internal sealed class PlannedProgram(
     /// <summary>The routes that no default request may reach, because they write or have <c>@skip</c>.</summary>
     public HashSet<ProgramEntry> ExcludedRoutes { get; } = [];
 
-    /// <summary>The keys that hold the address of a server and have no local value.</summary>
+    /// <summary>The keys that its code reads and that have no local value, those for the address of a server first.</summary>
     public List<string> MissingKeys { get; } = [];
 
     public bool IsWebServer => Project.Kind == ProjectKind.Web || Project.WebServer is not null;
+
+    /// <summary>True if it runs once before the other programs, as a migration does.</summary>
+    public bool IsJob => !IsWebServer && (!component.CanFail || Configuration.Development.IsJob);
 
     /// <summary>Determines whether an address in another program's settings refers to this program.</summary>
     public bool HasAddress(string host, int? port) =>
         Loopback.Contains(host)
             ? Configuration.LaunchPorts.Contains(port ?? 0)
-            : host.Equals(Name, StringComparison.OrdinalIgnoreCase);
+            : Configuration.Development.HostNames.Add(Name).Contains(host, StringComparer.OrdinalIgnoreCase);
 
     public bool Calls(PlannedDependency dependency) => Connections.Exists(connection => connection.Dependency == dependency);
 }
@@ -128,6 +131,12 @@ internal sealed record ProofPlan(
 
     /// <summary>The user's servers that do not accept connections.</summary>
     public ImmutableArray<DnsEndPoint> MissingServers { get; init; } = [];
+
+    /// <summary>True if the scan of a program lacked packages. It then misses dependencies, and takes calls for writes.</summary>
+    public bool LacksPackages =>
+        System.Gaps.Any(gap =>
+            gap.Subject == GapSubject.Packages && Programs.Any(program => program.Project.Path == gap.At.Path)
+        );
 
     /// <summary>Returns the addresses of the user's servers for a dependency.</summary>
     public IEnumerable<DnsEndPoint> GetServers(PlannedDependency dependency) =>

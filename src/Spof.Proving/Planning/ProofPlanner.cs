@@ -26,6 +26,7 @@ internal sealed class ProofPlanner
 
     /// <summary>Creates the plan for the analyzed deployment that runs the most programs.</summary>
     /// <param name="system">The result of a scan in this process.</param>
+    /// <param name="setups">The AppHosts and Compose projects of developers, the preferred one first.</param>
     /// <param name="root">The repository.</param>
     /// <param name="settings">The content of <c>prove.yml</c>.</param>
     /// <param name="allowedHosts">The hosts besides loopback that the programs may call.</param>
@@ -33,6 +34,7 @@ internal sealed class ProofPlanner
     /// <exception cref="SettingsException">The settings name a component that does not exist.</exception>
     public static ProofPlan CreatePlan(
         SystemModel system,
+        ImmutableArray<DevelopmentSetup> setups,
         ScanRoot root,
         ProofSettings settings,
         ImmutableArray<string> allowedHosts
@@ -43,7 +45,10 @@ internal sealed class ProofPlanner
             throw new ProofException("The folder has no C# program. Run 'spof doctor' for the reason.");
         }
 
-        return new ProofPlanner(system, target, settings).CreatePlan(root, allowedHosts);
+        var plan = new ProofPlanner(system, target, settings).CreatePlan(setups, root, allowedHosts);
+        return NeedsTestIssuer(plan)
+            ? CreatePlan(system, setups, root, settings with { SignIn = TestUser.Default }, allowedHosts)
+            : plan;
     }
 
     /// <summary>Connects to each server of a plan. A missing web service is skipped, and any other missing server is an error.</summary>
@@ -73,13 +78,26 @@ internal sealed class ProofPlanner
         return plan;
     }
 
-    private ProofPlan CreatePlan(ScanRoot root, ImmutableArray<string> allowedHosts)
+    /// <summary>Determines whether an identity provider has no local address, and <c>prove.yml</c> does not say how to sign in.</summary>
+    private static bool NeedsTestIssuer(ProofPlan plan) =>
+        plan.Settings.SignIn is null
+        && !plan.Settings.Headers.Keys.Contains("Authorization", StringComparer.OrdinalIgnoreCase)
+        && plan.Dependencies.Any(dependency =>
+            dependency.Technology == Server.OpenId
+            && dependency.Program is null
+            && !plan.GetServers(dependency).Any()
+            && !plan.Settings.Servers.ContainsKey(dependency.Name)
+            && !plan.Settings.Stubs.ContainsKey(dependency.Name)
+        );
+
+    private ProofPlan CreatePlan(ImmutableArray<DevelopmentSetup> setups, ScanRoot root, ImmutableArray<string> allowedHosts)
     {
-        AddPrograms(root);
+        AddPrograms(setups, root);
         var errors = new List<string>();
         foreach (var program in _programs)
         {
             AddConnections(program, new(program, _settings, new AddressPolicy(program, _settings, allowedHosts, errors)));
+            program.MissingKeys.AddRange([.. UnsetKeyFinder.Find(_system, program, root).Except(program.MissingKeys)]);
         }
 
         var used = _dependencies.Values.Where(dependency =>
@@ -91,7 +109,7 @@ internal sealed class ProofPlanner
     }
 
     /// <summary>Adds each project once, even if several workloads run it. The workload with the most calls represents it.</summary>
-    private void AddPrograms(ScanRoot root)
+    private void AddPrograms(ImmutableArray<DevelopmentSetup> setups, ScanRoot root)
     {
         var callsByOwner = _target.Dependencies.ToLookup(call => _services.GetOwnerId(call.From));
         var workloads = _target
@@ -111,7 +129,8 @@ internal sealed class ProofPlanner
             {
                 var file = Path.GetFullPath(project.Path, root.Folder);
                 var overrides = _settings.Settings.Concat(_settings.Programs.GetValueOrDefault(name) ?? []);
-                _programs.Add(new(name, component, project, file, new(root, file, _settings.Environment, overrides)));
+                var configuration = new LocalConfiguration(root, file, _settings.Environment, new(setups, project), overrides);
+                _programs.Add(new(name, component, project, file, configuration));
             }
         }
     }

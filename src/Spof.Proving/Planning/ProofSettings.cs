@@ -15,6 +15,9 @@ internal sealed record ProofSettings
     /// <summary>The local address of each server, by component name. Null if the programs run without that server.</summary>
     public ImmutableDictionary<string, DnsEndPoint?> Servers { get; init; } = [];
 
+    /// <summary>The servers that are containers of a CI job, whose login replaces that in the settings. Only <c>--container</c> names them.</summary>
+    public ImmutableHashSet<string> Containers { get; init; } = [];
+
     /// <summary>The responses of each third party, by component name.</summary>
     public ImmutableDictionary<string, ImmutableArray<StubResponse>> Stubs { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Spof.Shared;
 
 namespace Spof.Proving.Planning;
 
@@ -20,8 +21,26 @@ internal static partial class RelayPlaceholder
     public static string ReplaceWithLoopback(string value) =>
         FindNames(value).Aggregate(value, (text, name) => Replace(text, name, new(IPAddress.Loopback, 1)));
 
-    /// <summary>Replaces the placeholders of one name.</summary>
-    public static string Replace(string value, string name, IPEndPoint relay) =>
+    /// <summary>Replaces the placeholders of one name. In a connection string, <c>{{NAME}}</c> alone sets the host and the port.</summary>
+    /// <param name="value">The setting.</param>
+    /// <param name="name">The name in the placeholders.</param>
+    /// <param name="relay">The relay.</param>
+    /// <param name="format">The format of the server's connection strings.</param>
+    public static string Replace(
+        string value,
+        string name,
+        IPEndPoint relay,
+        ConnectionProvider format = ConnectionProvider.Unknown
+    )
+    {
+        var text = ReplaceAsText(value, name, relay);
+        var isWholeAddress = Pattern.Matches(value) is [var only] && !only.Groups["part"].Success && text != value;
+        return isWholeAddress && EndpointParser.Parse(text, format) is { Form: AddressForm.ConnectionString, Endpoints: [_] }
+            ? AddressRewriter.Rewrite(text, format, relay, timeouts: [])
+            : text;
+    }
+
+    private static string ReplaceAsText(string value, string name, IPEndPoint relay) =>
         Pattern.Replace(value, match => match.Groups["part"].Value switch
             {
                 _ when match.Groups["name"].Value != name => match.Value,

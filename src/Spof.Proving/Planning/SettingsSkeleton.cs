@@ -14,7 +14,7 @@ internal static class SettingsSkeleton
         var dependencies = byIsIdentityProvider[false].ToList();
         List<string> lines =
         [
-            "# Settings for 'spof prove'. Programs also read their appsettings files and user secrets.",
+            "# Settings for 'spof prove'. Programs also get their appsettings files, user secrets, AppHost and Compose file.",
             "",
             "servers:",
         ];
@@ -36,7 +36,11 @@ internal static class SettingsSkeleton
         foreach (var program in plan.Programs)
         {
             lines.Add($"  {SettingEntry.Quote(program.Name)}:");
-            lines.AddRange(program.MissingKeys.Select(key => $"    # {SettingEntry.Quote(key)}: '' # It has no local value."));
+            lines.AddRange(
+                program.MissingKeys.Select(key =>
+                    $"    # {SettingEntry.Quote(key)}: '{UnsetKeyFinder.SuggestValue(key)}' # It has no local value."
+                )
+            );
         }
 
         lines.AddRange([

@@ -109,6 +109,8 @@ internal sealed class ProgramEnvironment : IDisposable
             throw new ProofException($"{Path.GetFileName(original)} is missing or invalid. Build the program again.");
         }
 
+        // A program runs on a newer runtime only if its own is not installed.
+        options["rollForward"] ??= "Major";
         var properties = options["configProperties"] ??= new JsonObject();
         properties["System.StartupHookProvider.IsSupported"] = true;
         properties["System.Diagnostics.Tracing.EventSource.IsSupported"] = true;

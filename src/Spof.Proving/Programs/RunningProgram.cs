@@ -21,6 +21,8 @@ internal sealed class RunningProgram(
     /// <summary>The time after which a program without a listener counts as started.</summary>
     private static readonly TimeSpan WorkerStartupTime = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
+
     private Process? _process;
     private ExitCleanup? _cleanup;
     private bool _hasStarted;
@@ -52,6 +54,13 @@ internal sealed class RunningProgram(
     /// <summary>Like <see cref="RestartAsync"/>, but skips the code that runs only in Development. The settings stay the same.</summary>
     public Task<Outcome> RestartOutsideDevelopmentAsync(TimeSpan limit, CancellationToken cancellationToken) =>
         StartAsync(ProgramEnvironment.LeaveDevelopment(variables, plan.Configuration), limit, cancellationToken);
+
+    /// <summary>Waits until the process has ended and its output has been read, or until a time limit.</summary>
+    public async Task WaitForExitAsync(TimeSpan limit, CancellationToken cancellationToken)
+    {
+        await Task.WhenAny(_process!.WaitForExitAsync(cancellationToken), Task.Delay(limit, cancellationToken));
+        cancellationToken.ThrowIfCancellationRequested();
+    }
 
     /// <summary>Describes the end of a process that has exited.</summary>
     public string DescribeExit() => _process is null ? "was stopped" : _output.DescribeExit(_process.ExitCode, _hasStarted);
@@ -106,11 +115,11 @@ internal sealed class RunningProgram(
         var watch = Stopwatch.StartNew();
         while (watch.Elapsed < limit)
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(200), cancellationToken);
+            await Task.Delay(PollInterval, cancellationToken);
             if (HasExited)
             {
                 // The last lines of standard error may not have been read yet.
-                await Task.WhenAny(_process!.WaitForExitAsync(cancellationToken), Task.Delay(1000, cancellationToken));
+                await WaitForExitAsync(TimeSpan.FromSeconds(1), cancellationToken);
                 return CreateExitOutcome(watch.Elapsed.TotalSeconds);
             }
 

@@ -173,16 +173,26 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
         return addresses;
     }
 
-    /// <summary>Returns the user of <c>prove.yml</c>. Its default audiences are the values of the <c>Audience</c> options.</summary>
+    /// <summary>Returns the user of <c>prove.yml</c>. By default, it has the audiences and roles that the settings name.</summary>
     private TestUser GetUser()
     {
-        var audiences =
-            from program in plan.Programs
-            from setting in program.Configuration.Values
-            where setting.Key.Contains("Audience", StringComparison.OrdinalIgnoreCase) && !bool.TryParse(setting.Value, out _)
-            select setting.Value;
         var user = plan.Settings.SignIn!;
-        return user.Audiences.IsEmpty ? user with { Audiences = [.. audiences.Distinct()] } : user;
+        return user with
+        {
+            Audiences = user.Audiences.IsEmpty
+                ? FindValues(key => key.Contains("Audience", StringComparison.OrdinalIgnoreCase))
+                : user.Audiences,
+            Roles = user.Roles.IsEmpty ? FindValues(key => key.EndsWith("Role", StringComparison.OrdinalIgnoreCase)) : user.Roles,
+        };
+
+        ImmutableArray<string> FindValues(Func<string, bool> isMatch) =>
+            [
+                .. plan
+                    .Programs.SelectMany(program => program.Configuration.Values)
+                    .Where(setting => isMatch(setting.Key) && !bool.TryParse(setting.Value, out _))
+                    .Select(setting => setting.Value)
+                    .Distinct(),
+            ];
     }
 
     private StubResponse? Respond(PlannedDependency dependency, HttpRequestHead head) =>
@@ -198,7 +208,17 @@ internal sealed class TestBed(ProofPlan plan) : IDisposable
             settings.AddRange(connection.CreateSettings(relay));
             if (connection.PlaceholderName is { } name)
             {
-                settings = settings.ConvertAll(setting => (setting.Key, RelayPlaceholder.Replace(setting.Value, name, relay)));
+                settings = settings.ConvertAll(setting =>
+                    (
+                        setting.Key,
+                        RelayPlaceholder.Replace(
+                            setting.Value,
+                            name,
+                            relay,
+                            connection.Dependency.Technology.ConnectionStringFormat
+                        )
+                    )
+                );
             }
         }
 

@@ -48,12 +48,7 @@ internal sealed class InstanceTest(
         if (claims is null)
         {
             await SendAndCompareAsync(requests, documents);
-            foreach (var comparison in _comparisons)
-            {
-                await comparison.PrepareRestartAsync(First.EndPoint, _second.EndPoint);
-            }
-
-            claims = await StartFreshCopyAsync(ProofPhase.Restart) ?? await CompareAfterRestartAsync(requests);
+            claims = Traces.Exists(traced => traced.IsBroken) ? [] : await RestartAsync(requests);
         }
 
         _second.Dispose();
@@ -67,6 +62,16 @@ internal sealed class InstanceTest(
         );
         var untried = routes.Select(entry => entry.Name).Except([.. compared, .. _writes, .. GetProbeNames(requests)]);
         return (claims, new(program.Name, program.Project.Id, compared.Count, _writes.Distinct().Count(), untried.Count()));
+    }
+
+    private async Task<List<Claim>> RestartAsync(IReadOnlyList<PlannedRequest> requests)
+    {
+        foreach (var comparison in _comparisons)
+        {
+            await comparison.PrepareRestartAsync(First.EndPoint, _second.EndPoint);
+        }
+
+        return await StartFreshCopyAsync(ProofPhase.Restart) ?? await CompareAfterRestartAsync(requests);
     }
 
     private IEnumerable<string> GetProbeNames(IEnumerable<PlannedRequest> requests) =>
@@ -102,10 +107,11 @@ internal sealed class InstanceTest(
     private async Task SendAndCompareAsync(IReadOnlyList<PlannedRequest> requests, List<OpenApiDocument> documents)
     {
         var tracer = new RequestTracer(testBed, sender, cancellationToken);
-        var explorer = new RequestExplorer(program, testBed, sender, tracer, cancellationToken);
+        var explorer = new RequestExplorer(program, tracer);
         List<PlannedRequest> defaults = [.. requests.Where(request => request.IsDefault && IsComparable(request))];
         var written = requests.Where(request => !request.IsDefault).ToList();
         var firstWrite = written.Find(request => request is { IsRead: false, Definition.IsSetup: false });
+        await tracer.SignInAsync(requests);
         foreach (var request in written)
         {
             if (ReferenceEquals(request, firstWrite))

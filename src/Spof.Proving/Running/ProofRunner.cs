@@ -7,7 +7,10 @@ using Spof.Proving.Requests;
 
 namespace Spof.Proving.Running;
 
-/// <summary>Runs a plan: builds and starts the programs, tests each dependency in turn, and then the instances of each program.</summary>
+/// <summary>
+/// Runs a plan: builds and starts the programs, tries every request, tests each dependency in turn, and then the instances of each
+/// program. It stops as soon as a program or a request fails without an outage.
+/// </summary>
 internal sealed class ProofRunner(
     ProofPlan plan,
     ProofOptions options,
@@ -23,7 +26,10 @@ internal sealed class ProofRunner(
         dependency => new ScanPredictions(plan, dependency)
     );
     private readonly List<string> _warnings = [];
-    private readonly List<string> _crashedNames = [];
+    private readonly List<TracedRequest> _traces = [];
+    private readonly List<Claim> _claims = [];
+    private readonly List<InstanceRun> _runs = [];
+    private bool _expectsCalls;
 
     /// <summary>Gets the hash of the code of each tested program, by project ID, unless its build is older than that code.</summary>
     public Dictionary<string, string> Fingerprints { get; } = [];
@@ -59,42 +65,84 @@ internal sealed class ProofRunner(
             program => program,
             program => testBed.Own(new ProgramImage(program, assemblies[program]))
         );
-        var originals = testBed.Programs.ToList();
-        var claims = await StartProgramsAsync(testBed, images);
-        var startable = claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).Select(claim => claim.Program).ToList();
-        var traces = new List<TracedRequest>();
+        var starter = new ProgramStarter(plan, testBed, reportProgress, cancellationToken);
         var testsDependencies = !options.Dependencies.IsEmpty || images.Count == 0;
-        if (testsDependencies || images.Count > 1)
+        await starter.RunJobsAsync();
+        if (CanContinue())
         {
-            // Outages and calls from other programs need no isolation, and a program may read other files of its project.
-            originals.Where(original => images.ContainsKey(original.Plan)).ToList().ForEach(testBed.ReplaceProcess);
-            await StartProgramsAsync(testBed, images: []);
+            await StartProgramsAsync(testBed, starter, images, usesOriginals: testsDependencies || images.Count > 1);
         }
 
-        if (testsDependencies)
+        if (testsDependencies && CanContinue())
         {
             using var sender = CreateSender(root, testBed, keepsNewCookies: false);
-            claims.AddRange(await TestDependenciesAsync(testBed, sender, requests, readDocuments, traces));
+            var tracer = new RequestTracer(testBed, sender, cancellationToken);
+            await TraceAsync(testBed, tracer, requests, readDocuments);
+            starter.RecordCrashes();
+            _expectsCalls = options.Dependencies.Any(dependency =>
+                dependency.UntestableReason is null && IsCalledByRoute(dependency)
+            );
+            if (!options.IsTraceOnly && CanContinue())
+            {
+                await TestDependenciesAsync(testBed, sender, tracer);
+            }
         }
 
-        var runs = new List<InstanceRun>();
-        foreach (var (program, image) in images.Where(item => startable.Contains(item.Key.Name)))
+        foreach (var (program, image) in images.Where(item => HasStartedTwice(item.Key)).TakeWhile(_ => CanContinue()))
         {
             reportProgress($"{program.Name}: {ProofPhase.SecondInstance.Describe()} and {ProofPhase.Restart.Describe()}");
             using var sender = CreateSender(root, testBed, keepsNewCookies: true);
             var test = new InstanceTest(program, image, plan, testBed, sender, cancellationToken);
             var (tested, run) = await test.RunAsync(requests, [.. readDocuments(program)]);
-            claims.AddRange(tested);
-            runs.Add(run);
-            traces.AddRange(testsDependencies ? [] : test.Traces);
+            _claims.AddRange(tested);
+            _runs.Add(run);
+
+            // A request of the user may work during the trace, and still fail on a fresh copy.
+            _traces.AddRange(test.Traces.Where(traced => !testsDependencies || traced.IsBroken));
         }
 
-        WarnAboutRejections(traces, hasIssuer: testBed.Issuer is not null);
-        return new([.. traces.Select(ConvertTrace)], [.. claims], [.. _warnings, .. testBed.Warnings])
+        return CreateResult(testBed, starter);
+
+        bool CanContinue() => ProofVerdict.FindSetupProblem(CreateResult(testBed, starter)) is null;
+    }
+
+    private ProofResult CreateResult(TestBed testBed, ProgramStarter starter)
+    {
+        var rejections = DescribeRejections(_traces, hasIssuer: testBed.Issuer is not null);
+        return new(
+            [.. _traces.Select(ConvertTrace)],
+            [.. _claims],
+            [.. starter.Failures.Values, .. _warnings, .. rejections, .. testBed.Warnings]
+        )
         {
-            CrashedPrograms = [.. _crashedNames.Distinct()],
-            InstanceRuns = [.. runs],
+            IsTraceOnly = options.IsTraceOnly,
+            ExpectsCalls = _expectsCalls,
+            CrashedPrograms = [.. starter.Failures.Keys],
+            InstanceRuns = [.. _runs],
         };
+    }
+
+    private bool HasStartedTwice(PlannedProgram program) =>
+        _claims.Exists(claim =>
+            claim.Program == program.Name && claim is { Phase: ProofPhase.SecondInstance, Verdict: not ClaimVerdict.NotTested }
+        );
+
+    /// <summary>Outages and calls from other programs need no isolation, and a program may read other files of its project.</summary>
+    private async Task StartProgramsAsync(
+        TestBed testBed,
+        ProgramStarter starter,
+        Dictionary<PlannedProgram, ProgramImage> images,
+        bool usesOriginals
+    )
+    {
+        var originals = testBed.Programs.Where(original => images.ContainsKey(original.Plan)).ToList();
+        _claims.AddRange(await starter.StartAsync(images));
+        if (usesOriginals)
+        {
+            originals.ForEach(testBed.ReplaceProcess);
+            await starter.StartAsync(images: []);
+            starter.RecordCrashes();
+        }
     }
 
     private bool IsBuildCurrent(PlannedProgram program, string assembly, ScanRoot root) =>
@@ -112,125 +160,69 @@ internal sealed class ProofRunner(
         return new(root, program => testBed.GetProcess(program).EndPoint, headers) { KeepsNewCookies = keepsNewCookies };
     }
 
-    /// <summary>Adds a trace for each request to <paramref name="traces"/>, and returns the claims about the dependencies.</summary>
-    private async Task<List<Claim>> TestDependenciesAsync(
+    /// <summary>Tries every request while all dependencies are available.</summary>
+    private async Task TraceAsync(
         TestBed testBed,
-        RequestSender sender,
+        RequestTracer tracer,
         IReadOnlyList<PlannedRequest> requests,
-        Func<PlannedProgram, IEnumerable<OpenApiDocument>> readDocuments,
-        List<TracedRequest> traces
+        Func<PlannedProgram, IEnumerable<OpenApiDocument>> readDocuments
     )
     {
         reportProgress($"Tracing {Phrases.FormatCount(requests.Count, "request", "requests")}");
-        var tracer = new RequestTracer(testBed, sender, cancellationToken);
+        await tracer.SignInAsync(requests);
         foreach (var request in requests.Where(request => !request.IsDefault))
         {
-            traces.Add(await tracer.TraceAsync(request));
+            _traces.Add(await tracer.TraceAsync(request));
         }
 
         foreach (var defaults in requests.Where(request => request.IsDefault).GroupBy(request => request.Program))
         {
             if (!testBed.GetProcess(defaults.Key).HasExited)
             {
-                var explorer = new RequestExplorer(defaults.Key, testBed, sender, tracer, cancellationToken);
-                traces.AddRange(await explorer.TraceAsync([.. defaults], readDocuments(defaults.Key), plan.Settings.Parameters));
+                var explorer = new RequestExplorer(defaults.Key, tracer);
+                _traces.AddRange(await explorer.TraceAsync([.. defaults], readDocuments(defaults.Key), plan.Settings.Parameters));
             }
         }
 
-        WarnAboutCrashedPrograms(testBed);
-        _crashedNames.AddRange(testBed.Programs.Where(program => program.HasCrashed).Select(program => program.Plan.Name));
-        var testable = traces.FindAll(traced =>
+        if (tracer.SignInException is { } exception && _traces.Exists(traced => traced.Outcome.Status is 401 or 302))
+        {
+            _warnings.Add($"The sign-in at the test issuer may have failed with {exception}.");
+        }
+    }
+
+    private async Task TestDependenciesAsync(TestBed testBed, RequestSender sender, RequestTracer tracer)
+    {
+        var testable = _traces.FindAll(traced =>
             traced.Outcome.IsSuccess
             && !traced.Request.Definition.IsSetup
             && IsSelected(traced.Request.Program, traced.Request.RouteName)
         );
         var run = new RunContext(options, testBed, sender, tracer, testable, reportProgress);
-        var claims = new List<Claim>();
-        foreach (var dependency in options.IsTraceOnly ? [] : options.Dependencies)
+        foreach (var dependency in options.Dependencies)
         {
-            claims.AddRange(await TestAsync(dependency, run));
+            _claims.AddRange(await TestAsync(dependency, run));
         }
-
-        return claims;
     }
 
-    /// <summary>
-    /// Starts the programs that do not run yet, all together. One that exits is started once more, because it may need another one.
-    /// </summary>
-    /// <param name="testBed">The programs.</param>
-    /// <param name="images">The programs of which two copies start instead.</param>
-    /// <returns>The claims about the start of those copies.</returns>
-    private async Task<List<Claim>> StartProgramsAsync(TestBed testBed, Dictionary<PlannedProgram, ProgramImage> images)
+    private static IEnumerable<string> DescribeRejections(List<TracedRequest> traces, bool hasIssuer)
     {
-        var single = testBed
-            .Programs.Where(program => !images.ContainsKey(program.Plan) && (program.IsStopped || program.HasCrashed))
-            .ToList();
-        var pairs = images.ToDictionary(
-            item => item.Key,
-            item => new SimultaneousStart(item.Key, item.Value, testBed, cancellationToken)
-        );
-        if (single.Count + pairs.Count == 0)
-        {
-            return [];
-        }
-
-        reportProgress($"Starting {Phrases.FormatCount(single.Count + pairs.Count, "program", "programs")}");
-        var starts = Task.WhenAll(single.Select(program => program.RestartAsync(StartupLimit, cancellationToken)));
-        await Task.WhenAll([starts, .. pairs.Values.Select(pair => pair.RunAsync())]);
-        foreach (var (program, first) in single.Zip(await starts))
-        {
-            var outcome =
-                program.HasExited && CallsProgram(program.Plan)
-                    ? await program.RestartAsync(StartupLimit, cancellationToken)
-                    : first;
-            if (outcome.Kind == OutcomeKind.NoResponse)
-            {
-                _crashedNames.Add(program.Plan.Name);
-                _warnings.Add($"{program.Plan.Name} {outcome.Description}.");
-            }
-        }
-
-        foreach (var (_, pair) in pairs.Where(item => !item.Value.HasSucceeded && CallsProgram(item.Key)))
-        {
-            await pair.RunAsync();
-        }
-
-        return [.. pairs.Select(item => item.Value.Finish(new InstancePredictions(plan, item.Key).Migration))];
-
-        static bool CallsProgram(PlannedProgram program) => program.Connections.Exists(c => c.Dependency.Program is not null);
-    }
-
-    private void WarnAboutCrashedPrograms(TestBed testBed) =>
-        _warnings.AddRange(
-            from program in testBed.Programs
-            where program.HasCrashed
-            select $"{program.Plan.Name} {program.DescribeExit()}, before any outage. To see its output, run it with 'dotnet run'."
-        );
-
-    private void WarnAboutRejections(List<TracedRequest> traces, bool hasIssuer)
-    {
-        var statuses = traces
-            .Where(traced => traced is { Request.IsDefault: true, Outcome.IsSuccess: false })
-            .Select(traced => traced.Outcome.Status)
-            .ToList();
-        if (statuses.Contains(401))
+        var failed = traces.FindAll(traced => !traced.Outcome.IsSuccess);
+        if (failed.Exists(traced => traced.Outcome.Status == 401))
         {
             var advice = hasIssuer
                 ? "check 'audience' under 'signIn', or use 'headers' if the program has its own tokens"
-                : "add 'signIn' for a test issuer, or 'headers' for a key or token; for a login form, write a @setup request";
-            _warnings.Add($"Some routes answered 401. In {ProofSettings.FileName}, {advice}.");
+                : "set the authority to \"{{issuer}}\" for a test issuer, or add 'headers' for a key or token; for a login form, write a @setup request";
+            yield return $"Some routes answered 401. In {ProofSettings.FileName}, {advice}.";
         }
 
-        if (statuses.Contains(400))
+        if (failed.Exists(traced => traced is { Request.IsDefault: true, Outcome.Status: 400 }))
         {
-            _warnings.Add($"Some routes answered 400. In {ProofSettings.FileName}, add valid values under 'parameters'.");
+            yield return $"Some routes answered 400. In {ProofSettings.FileName}, add valid values under 'parameters'.";
         }
 
-        if (statuses.Contains(403) && hasIssuer)
+        if (hasIssuer && failed.Exists(traced => traced.Outcome.Status == 403))
         {
-            _warnings.Add(
-                $"Some routes answered 403. In {ProofSettings.FileName}, add 'roles', 'scopes' or 'claims' under 'signIn'."
-            );
+            yield return $"Some routes answered 403. In {ProofSettings.FileName}, add 'roles', 'scopes' or 'claims' under 'signIn'.";
         }
     }
 
@@ -297,6 +289,16 @@ internal sealed class ProofRunner(
             : "no running program calls it";
     }
 
+    private bool IsCalledByRoute(PlannedDependency dependency) =>
+        (
+            from program in plan.Programs
+            where program != dependency.Program
+            from entry in program.Project.Entries
+            where entry.Kind == EntryKind.Route && IsSelected(program, entry.Name)
+            from need in entry.Needs
+            select program.DependenciesByClient.GetValueOrDefault(need.Dependency)
+        ).Contains(dependency);
+
     /// <summary>Returns an untested claim for each route, consumer and job that the scan connects with a dependency.</summary>
     private IEnumerable<Claim> GetPredictedClaims(PlannedDependency dependency) =>
         from program in plan.Programs
@@ -330,6 +332,9 @@ internal sealed class ProofRunner(
             orderby call.Key.Name
             let route = _predictions[call.Key].PredictRoute(request.Program, request.Entry, isSilent: false)
             select new TracedCall(call.Key.Name, call.Value, route.IsDependent || route.Prediction == Prediction.Unknown);
-        return new(request.Program.Name, request.RouteName, traced.Outcome, [.. calls], request.Definition.At);
+        return new(request.Program.Name, request.RouteName, traced.Outcome, [.. calls], request.Definition.At)
+        {
+            IsProbe = request.Probe != ProbeKind.None,
+        };
     }
 }

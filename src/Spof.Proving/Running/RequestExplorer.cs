@@ -1,31 +1,12 @@
 using Microsoft.OpenApi;
 using Spof.Proving.Planning;
-using Spof.Proving.Programs;
 using Spof.Proving.Requests;
 
 namespace Spof.Proving.Running;
 
 /// <summary>Finds a URL for each default request of one program, by trying values for its parameters.</summary>
-internal sealed class RequestExplorer(
-    PlannedProgram program,
-    TestBed testBed,
-    RequestSender sender,
-    RequestTracer tracer,
-    CancellationToken cancellationToken
-)
+internal sealed class RequestExplorer(PlannedProgram program, RequestTracer tracer)
 {
-    private static readonly TimeSpan ResponseLimit = TimeSpan.FromSeconds(15);
-
-    /// <summary>The headers of a browser that opens a page. Many programs redirect only such a request to their sign-in.</summary>
-    private static readonly ImmutableArray<(string, string)> NavigationHeaders =
-    [
-        ("Accept", "text/html"),
-        ("Sec-Fetch-Dest", "document"),
-        ("Sec-Fetch-Mode", "navigate"),
-    ];
-
-    private bool _isSignedIn;
-
     /// <summary>Specifies how much of a route a response shows to have run, from least to most.</summary>
     private enum Progress
     {
@@ -50,10 +31,8 @@ internal sealed class RequestExplorer(
         List<OpenApiDocument> allDocuments = [.. documents, .. await FetchDocumentsAsync()];
         var operations = OpenApiOperations.GroupByEntry(program.Project.Entries, allDocuments);
         var values = new ParameterValues(configuredValues, allDocuments);
-        var ordered = requests.OrderBy(request => request.Target.Count('{')).ToList();
-        await SignInAsync(ordered.Where(request => !request.Target.Contains('{')));
         var traces = new List<TracedRequest>();
-        foreach (var request in ordered)
+        foreach (var request in requests.OrderBy(request => request.Target.Count('{')))
         {
             var operation = request.Entry is null ? null : operations[request.Entry].FirstOrDefault();
             var best = await ExploreAsync(request, operation, values);
@@ -102,16 +81,6 @@ internal sealed class RequestExplorer(
         return documents;
     }
 
-    /// <summary>Sends requests until one redirects to the test issuer, as that of a program with a sign-in cookie does.</summary>
-    private async Task SignInAsync(IEnumerable<PlannedRequest> requests)
-    {
-        var usesIssuer = program.Connections.Exists(connection => connection.Dependency.IsIssuer);
-        foreach (var request in requests.TakeWhile(_ => usesIssuer && !_isSignedIn))
-        {
-            await SendAsync(request with { Definition = request.Definition with { Headers = NavigationHeaders } });
-        }
-    }
-
     private async Task<Attempt> ExploreAsync(PlannedRequest request, OpenApiOperation? operation, ParameterValues values)
     {
         var candidates = new RequestCandidates(request, operation, values);
@@ -143,32 +112,9 @@ internal sealed class RequestExplorer(
 
     private async Task<Attempt> SendAsync(PlannedRequest request)
     {
-        SavedResponse? response = null;
-        var (outcome, called) = await testBed.TraceAsync(() => tracer.AddExceptionAsync(request, FetchAsync));
-        if (await tracer.WaitIfWarmingUpAsync(outcome))
-        {
-            return await SendAsync(request);
-        }
-
-        return new(
-            request,
-            outcome,
-            response?.Body ?? "",
-            GetProgress(request, outcome, called.Any(dependency => !dependency.IsIssuer && dependency.Program != program))
-        );
-
-        async Task<Outcome> FetchAsync()
-        {
-            (var fetched, response) = await sender.FetchAsync(request, Authorize, ResponseLimit, cancellationToken);
-            return fetched;
-        }
-    }
-
-    private string? Authorize(string location)
-    {
-        var callback = _isSignedIn ? null : testBed.Issuer?.Authorize(location);
-        _isSignedIn |= callback is not null;
-        return callback;
+        var (outcome, body, called) = await tracer.FetchAsync(request);
+        var hasCalled = called.Any(dependency => !dependency.IsIssuer && dependency.Program != program);
+        return new(request, outcome, body, GetProgress(request, outcome, hasCalled));
     }
 
     private sealed record Attempt(PlannedRequest Request, Outcome Outcome, string Body, Progress Progress);

@@ -5,13 +5,14 @@ internal static class InstanceSummary
 {
     /// <summary>Returns the sentences for one phase, the differences first.</summary>
     /// <param name="claims">The claims about the program in that phase.</param>
-    public static IEnumerable<string> Describe(List<Claim> claims)
+    /// <param name="verdict">The verdict, which has the faults.</param>
+    public static IEnumerable<ProofSentence> Describe(List<Claim> claims, ProofVerdict verdict)
     {
         var routes = claims.FindAll(claim => claim.Subject != Claim.StartupSubject);
         var compared = routes.FindAll(claim => claim.Outcome is not null);
         foreach (var start in claims.Except(routes))
         {
-            yield return DescribeStart(start);
+            yield return new(DescribeStart(start), verdict.FindFault(start));
         }
 
         var differences = compared
@@ -20,7 +21,8 @@ internal static class InstanceSummary
             .OrderBy(claim => claim.Verdict);
         foreach (var same in differences.GroupBy(claim => (claim.Cause, claim.Outcome!.Description)))
         {
-            yield return $"{DescribeDifference([.. same], compared.DistinctBy(claim => claim.Subject).Count())} {DescribeCause(same.First())}";
+            var difference = DescribeDifference([.. same], compared.DistinctBy(claim => claim.Subject).Count());
+            yield return new($"{difference} {DescribeCause(same.First())}", verdict.FindFault(same.First()));
         }
 
         var alike = compared
@@ -28,17 +30,21 @@ internal static class InstanceSummary
             .ToLookup(claim => claim.Reason is null, claim => claim.Subject);
         if (alike[true].Any())
         {
-            yield return $"{Phrases.FormatCount(alike[true].Count(), "route gives", "routes give")} the same answer.";
+            yield return new($"{Phrases.FormatCount(alike[true].Count(), "route gives", "routes give")} the same answer.");
         }
 
         if (alike[false].Any())
         {
-            yield return $"Only the status and @expect were compared, because the body varies: {Phrases.FormatList(alike[false], 3)}";
+            yield return new(
+                $"Only the status and @expect were compared, because the body varies: {Phrases.FormatList(alike[false], 3)}"
+            );
         }
 
         if (routes.Select(claim => claim.Subject).Except(compared.Select(claim => claim.Subject)).ToList() is [_, ..] unstable)
         {
-            yield return $"Not compared, because {routes.First(claim => claim.Outcome is null).Reason}: {Phrases.FormatList(unstable, 3)}";
+            yield return new(
+                $"Not compared, because {routes.First(claim => claim.Outcome is null).Reason}: {Phrases.FormatList(unstable, 3)}"
+            );
         }
     }
 

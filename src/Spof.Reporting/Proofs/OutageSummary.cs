@@ -3,10 +3,14 @@ namespace Spof.Reporting;
 /// <summary>States in sentences what the outages of one dependency did to the routes, processes and probes.</summary>
 internal static class OutageSummary
 {
+    /// <summary>A recovery that takes this long is mentioned.</summary>
+    private const double SlowRecoverySeconds = 15;
+
     /// <summary>Returns the sentences; none if nothing was measured.</summary>
     /// <param name="claims">The claims about the dependency.</param>
+    /// <param name="verdict">The verdict, which has the faults.</param>
     /// <param name="earlierFailures">The number of these routes that failed during a short outage in the previous run.</param>
-    public static List<string> Describe(IEnumerable<Claim> claims, int earlierFailures)
+    public static List<ProofSentence> Describe(IEnumerable<Claim> claims, ProofVerdict verdict, int earlierFailures)
     {
         var measured = claims.Where(claim => claim.Verdict != ClaimVerdict.NotTested).ToList();
         if (measured.Count == 0)
@@ -21,7 +25,27 @@ internal static class OutageSummary
             DescribeShortOutage(routes.FindAll(claim => claim.Phase == ProofPhase.ShortOutage), earlierFailures),
             .. measured.GroupBy(claim => claim.Program).Select(DescribeProgram),
         ];
-        return [.. sentences.OfType<string>()];
+        var faults = measured.Select(verdict.FindFault).OfType<ProofFault>();
+        return [.. DescribeFaults(faults), .. sentences.OfType<string>().Select(text => new ProofSentence(text))];
+    }
+
+    private static IEnumerable<ProofSentence> DescribeFaults(IEnumerable<ProofFault> faults) =>
+        from fault in faults
+        group fault by (fault.Kind, fault.Claim.Program, fault.Acceptance) into same
+        let first = same.First()
+        select new ProofSentence(DescribeFault(first, same.Select(fault => fault.Claim.Subject)), first);
+
+    private static string DescribeFault(ProofFault fault, IEnumerable<string> subjects)
+    {
+        var (program, outcome) = (fault.Claim.Program, fault.Claim.Outcome!.Description);
+        var location = fault.Claim.At is { } at ? $" ({at})" : "";
+        return fault.Kind switch
+        {
+            FaultKind.Crash => $"{program} {outcome}{location}.",
+            FaultKind.NoRecovery => $"{program} after the outage: {outcome}{location}.",
+            FaultKind.EndedWork => $"{program} after the outage: {fault.Claim.Subject} {outcome}{location}.",
+            _ => $"{program} did not survive a {fault.Claim.Phase.Describe()}: {Phrases.FormatList(subjects.Distinct(), 3)}",
+        };
     }
 
     private static int CountRoutes(IEnumerable<Claim> claims) =>
@@ -85,7 +109,13 @@ internal static class OutageSummary
             ?.Outcome;
         string?[] sentences =
         [
-            process.HasExited ? $"{claims.Key} {process.Description}." : $"{claims.Key} stayed alive.",
+            process switch
+            {
+                { HasExited: true } => $"{claims.Key} did not stay alive.",
+                { IsSuccess: true, Seconds: >= SlowRecoverySeconds } =>
+                    $"{claims.Key} stayed alive, and recovered after {(int)process.Seconds} s.",
+                _ => $"{claims.Key} stayed alive.",
+            },
             .. DescribeProbes(claims),
             startup switch
             {

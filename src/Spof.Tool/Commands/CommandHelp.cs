@@ -30,7 +30,8 @@ internal static class CommandHelp
         ("spof fix SPOF7001 --format diff", "Write a patch for one rule"),
         ("spof prove init", "Write the settings and requests for you to complete"),
         ("spof prove --trace", "Show which dependencies each request calls"),
-        ("spof prove orders-db", "Test the claims about an outage of orders-db"),
+        ("spof prove orders-db", "Test the service with outages of orders-db"),
+        ("spof prove --expect survive", "Also require the routes to survive a short outage"),
         ("spof prove --since origin/main --yes", "Test the routes that this branch changes"),
         ("spof routes", "List the dependencies of each route, consumer and job"),
         ("spof routes Shop --format csv", "Export one program, with one row per dependency"),
@@ -77,7 +78,7 @@ internal static class CommandHelp
     private static readonly (string Code, string Meaning)[] ExitCodes =
     [
         ("0", "Success. No finding reaches the --fail-on severity."),
-        ("1", "The gate failed (--fail-on, --expect), or prove saw an unexpected failure."),
+        ("1", "The gate failed (--fail-on, --expect), or the service failed prove."),
         ("2", "An option, file or setting is invalid, or spof has an internal error."),
         ("3", "There is nothing to analyze."),
         ("4", "The result is inconclusive, for example because coverage is too low."),

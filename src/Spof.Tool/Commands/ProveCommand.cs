@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using System.ComponentModel;
+using System.Net;
 using Spof.Proving.Observations;
 using Spof.Proving.Planning;
 using Spof.Proving.Programs;
@@ -13,14 +14,14 @@ using Spof.Tool.Scanning;
 namespace Spof.Tool.Commands;
 
 /// <summary>
-/// Defines <c>spof prove</c>, which tests the claims of a scan on the running programs. It is the only command that starts them.
+/// Defines <c>spof prove</c>, which tests the running programs with outages and restarts. It is the only command that starts them.
 /// </summary>
 internal sealed class ProveCommand
 {
     public const string AllowOptionName = "--allow";
     public const string YesOptionName = "--yes";
     private const string JUnitFormat = "junit";
-    private const string NextStep = "Next: complete them, start your servers, and run 'spof prove --trace'.";
+    private const string NextStep = "Next: complete them, start your servers, and run 'spof prove'.";
 
     private readonly Argument<string[]> _names = new("name")
     {
@@ -29,6 +30,10 @@ internal sealed class ProveCommand
         Arity = ArgumentArity.ZeroOrMore,
     };
     private readonly Option<bool> _trace = new("--trace") { Description = "Only show which dependencies each request calls." };
+    private readonly Option<string?> _expect = new Option<string?>("--expect")
+    {
+        Description = $"Also exit with code 1 if a route fails during a {ProofPhase.ShortOutage.Describe()}.",
+    }.AcceptOnlyFromAmong("survive");
     private readonly Option<bool> _start = new("--start")
     {
         Description = "Also start the programs while a dependency is silent, which takes longer.",
@@ -59,6 +64,11 @@ internal sealed class ProveCommand
         HelpName = "host",
         Description = "Let the programs connect to a host that is not loopback. Repeatable.",
     };
+    private readonly Option<string[]> _containers = new("--container")
+    {
+        HelpName = "name=host:port",
+        Description = "Use a container of the job from 'spof init --prove', with its login, as a server. Repeatable.",
+    };
     private readonly Option<bool> _yes = new(YesOptionName, "-y") { Description = "Run the plan without asking." };
     private readonly ScanOptions _scan;
     private readonly TextWriter _stdout;
@@ -73,9 +83,10 @@ internal sealed class ProveCommand
     public static Command Create(TextWriter stdout, TextWriter stderr)
     {
         var prove = new ProveCommand(stdout, stderr);
-        var command = new Command("prove", "Run the programs, cause outages, and test the claims of the scan")
+        var command = new Command("prove", "Run the programs, and test them with outages, a second instance and a restart")
         {
             prove._names,
+            prove._expect,
             prove._trace,
             prove._start,
             prove._since,
@@ -84,6 +95,7 @@ internal sealed class ProveCommand
             prove._sequential,
             prove._noBuild,
             prove._allow,
+            prove._containers,
             prove._yes,
             CreateInitCommand(stdout),
         };
@@ -92,7 +104,7 @@ internal sealed class ProveCommand
             (parsed, cancellationToken) =>
                 TimeoutRunner.RunAsync(
                     parsed.GetValue(prove._scan.TimeoutOption),
-                    token => prove.RunAsync(parsed, token),
+                    token => prove.RunAsync(parsed, prove._scan.CreateRequest(parsed), token),
                     cancellationToken
                 )
         );
@@ -107,10 +119,9 @@ internal sealed class ProveCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var request = scan.CreateRequest(parsed);
-                var files = new ProofFiles(request);
-                var plan = await CreatePlanAsync(request, files, allowedHosts: [], progress: null, cancellationToken);
-                List<string> steps = [.. files.WriteSkeleton(plan), NextStep];
+                var proof = new ProofScan(scan.CreateRequest(parsed));
+                var plan = await proof.CreatePlanAsync(progress: null, cancellationToken);
+                List<string> steps = [.. proof.Files.WriteSkeleton(plan), NextStep];
                 if (scan.Output.IsJson(parsed))
                 {
                     JsonReports.Write(stdout, new() { ["steps"] = steps.ToJsonArray(step => step) });
@@ -126,44 +137,18 @@ internal sealed class ProveCommand
         return command;
     }
 
-    private static async Task<ProofPlan> CreatePlanAsync(
-        ScanRequest request,
-        ProofFiles files,
-        ImmutableArray<string> allowedHosts,
-        ProgressLine? progress,
-        CancellationToken cancellationToken
-    )
+    private async Task<int> RunAsync(ParseResult parsed, ScanRequest request, CancellationToken cancellationToken)
     {
-        using (progress?.Start())
-        {
-            // The claims must not come from earlier observations, or a run would confirm itself.
-            var settings = files.ReadSettings();
-            var system = await ScanPipeline.LinkAllProgramsAsync(
-                request with
-                {
-                    UsesObservations = false,
-                },
-                progress,
-                cancellationToken
-            );
-            return ProofPlanner.CreatePlan(system, files.Root, settings, allowedHosts);
-        }
-    }
-
-    private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
-    {
-        var request = _scan.CreateRequest(parsed);
-        var files = new ProofFiles(request);
+        var scan = new ProofScan(request) { AllowedHosts = GetAllowedHosts(parsed), Containers = GetContainers(parsed) };
+        var files = scan.Files;
         var definitions = files.ReadRequests(parsed.GetValue(_requests) ?? []);
-        var progress = new ProgressLine(_stderr, enabled: !_scan.IsSilent(parsed));
-        var plan = await CreatePlanAsync(request, files, GetAllowedHosts(parsed), progress, cancellationToken);
+        var plan = await CreatePlanAsync(parsed, scan, cancellationToken);
         var requests = RequestPlanner.CreateRequests(plan, definitions);
         var options = CreateOptions(parsed, plan, files, cancellationToken);
         if (options.Routes is { IsEmpty: true })
         {
             _stderr.WriteLine("spof: The changes affect no route, so nothing was started.");
-            WriteReport(parsed, new(new([], [], []), isTraceOnly: true));
-            return (int)ExitCode.Passed;
+            return Report(parsed, new(new([], [], []) { IsTraceOnly = true }));
         }
 
         plan = await ProofPlanner.CheckServersAsync(plan, cancellationToken);
@@ -174,6 +159,12 @@ internal sealed class ProveCommand
         }
 
         await ConfirmAsync(parsed, cancellationToken);
+        if (plan.LacksPackages && !request.ShouldRestorePackages && !parsed.GetValue(_noBuild))
+        {
+            ReportProgress(parsed, "Restoring the packages, with which the plan may change");
+            return await RunAsync(parsed, request with { ShouldRestorePackages = true }, cancellationToken);
+        }
+
         var runner = new ProofRunner(plan, options, step => ReportProgress(parsed, step), cancellationToken);
         var result = await runner.RunAsync(
             files.Root,
@@ -183,7 +174,6 @@ internal sealed class ProveCommand
         );
         var earlierFailures = ShortOutageHistory.Update(CacheLocation.GetCacheFolder(request.Root), request.Folder, result);
         result = result with { EarlierShortOutageFailures = earlierFailures };
-        WriteReport(parsed, new(result, options.IsTraceOnly));
         files.WritePassedRuns(result, runner.Fingerprints);
         if (!options.IsTraceOnly && files.WriteObservations(plan, result) is > 0 and var count)
         {
@@ -193,17 +183,38 @@ internal sealed class ProveCommand
             );
         }
 
-        return (int)GetExitCode(result, options);
+        // The analysis is needed only if something has broken.
+        var accepted = new Lazy<AcceptedFaults>(() => new(plan, scan.FindRisks(plan, cancellationToken)));
+        return Report(
+            parsed,
+            new(result, expectsSurvival: parsed.GetValue(_expect) is not null, claim => accepted.Value.Find(claim))
+        );
     }
 
-    private static ExitCode GetExitCode(ProofResult result, ProofOptions options)
+    private async Task<ProofPlan> CreatePlanAsync(ParseResult parsed, ProofScan scan, CancellationToken cancellationToken)
     {
-        if (result.Claims.Any(claim => claim.IsUnexpectedFailure))
+        using var progress = new ProgressLine(_stderr, enabled: !_scan.IsSilent(parsed)).Start();
+        var plan = await scan.CreatePlanAsync(progress, cancellationToken);
+        return
+            scan.Containers.Keys.Except(plan.Dependencies.Select(dependency => dependency.Name)).FirstOrDefault() is { } unknown
+            ? throw new UserError(
+                $"--container: '{unknown}' is no dependency. Delete the job's file, and run 'spof init --prove'."
+            )
+            : plan;
+    }
+
+    private ImmutableDictionary<string, DnsEndPoint?> GetContainers(ParseResult parsed)
+    {
+        var containers = ImmutableDictionary.CreateBuilder<string, DnsEndPoint?>();
+        foreach (var text in parsed.GetValue(_containers) ?? [])
         {
-            return ExitCode.GateFailed;
+            var separator = text.LastIndexOf('=');
+            var address = separator > 0 ? ProofSettingsReader.ParseAddress(text[(separator + 1)..]) : null;
+            containers[text[..Math.Max(separator, 0)]] = address
+                ?? throw new UserError("--container needs a name and an address, such as db=localhost:5432.");
         }
 
-        return result.FindInconclusiveReason(options.IsTraceOnly) is null ? ExitCode.Passed : ExitCode.Incomplete;
+        return containers.ToImmutable();
     }
 
     private static string FindDotnet()
@@ -306,23 +317,28 @@ internal sealed class ProveCommand
         }
     }
 
-    private void WriteReport(ParseResult parsed, ProofReport report)
+    /// <summary>Writes the report, and returns the exit code.</summary>
+    private int Report(ParseResult parsed, ProofVerdict verdict)
     {
         switch (_scan.Output.GetFormat(parsed))
         {
             case FormatOptions.Json:
-                report.WriteJson(_stdout);
+                ProofJsonReport.Write(_stdout, verdict);
                 break;
             case JUnitFormat:
-                report.WriteJUnit(_stdout);
+                ProofJUnitReport.Write(_stdout, verdict);
                 break;
             default:
-                report.WriteText(
-                    _stdout,
-                    _scan.Output.GetTerminalStyle(parsed),
-                    _scan.GetTextDetail(parsed) > TextDetail.Minimal
-                );
+                var isDetailed = _scan.GetTextDetail(parsed) > TextDetail.Minimal;
+                new ProofTextReport(_stdout, _scan.Output.GetTerminalStyle(parsed), isDetailed).Write(verdict);
                 break;
         }
+
+        return verdict.Status switch
+        {
+            ProofStatus.Passed => (int)ExitCode.Passed,
+            ProofStatus.Failed => (int)ExitCode.GateFailed,
+            _ => (int)ExitCode.Incomplete,
+        };
     }
 }

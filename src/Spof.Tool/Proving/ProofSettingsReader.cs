@@ -47,6 +47,12 @@ internal static partial class ProofSettingsReader
             GetMappingEntries(root, "programs")
         );
         var excluded = GetStrings(root, "exclude");
+        var placeholders = (
+            from entry in GetMappingEntries(root, "settings").Concat(programs.SelectMany(program => program.Value.Entries))
+            from name in RelayPlaceholder.FindNames(entry.Value.Text ?? "")
+            select (Name: name, entry.Value.At)
+        ).ToLookup(placeholder => placeholder.Name == RelayPlaceholder.Issuer);
+        var defaultUser = placeholders.Contains(true) ? TestUser.Default : null;
         return new()
         {
             Environment = environment,
@@ -54,7 +60,7 @@ internal static partial class ProofSettingsReader
             Stubs = stubs.ToImmutableDictionary(entry => entry.Key, ParseStub),
             Settings = ParseValues(root, "settings"),
             Programs = programs.ToImmutableDictionary(entry => entry.Key, entry => ParseValues(root!["programs"], entry.Key)),
-            SignIn = root?["signIn"] is { } signIn ? ParseUser(signIn) : null,
+            SignIn = root?["signIn"] is { } signIn ? ParseUser(signIn) : defaultUser,
             Headers = ParseValues(root, "headers"),
             Parameters = ParseValues(root, "parameters"),
             AllowsWrites = GetBoolean(root, "allowWrites") ?? false,
@@ -62,14 +68,17 @@ internal static partial class ProofSettingsReader
             UsedNames =
             [
                 .. servers.Concat(stubs).Concat(programs).Select(entry => (entry.Key, entry.KeyPosition)),
-                .. from entry in GetMappingEntries(root, "settings").Concat(programs.SelectMany(program => program.Value.Entries))
-                from name in RelayPlaceholder.FindNames(entry.Value.Text ?? "")
-                where name != RelayPlaceholder.Issuer || root!["signIn"] is null
-                select (name, entry.Value.At),
+                .. placeholders[false],
                 .. excluded.Select(name => (name, root!["exclude"]!.At)),
             ],
         };
     }
+
+    /// <summary>Parses a host with its port. Returns null for any other text.</summary>
+    public static DnsEndPoint? ParseAddress(string text) =>
+        Uri.TryCreate("tcp://" + text, UriKind.Absolute, out var url) && url is { Port: > 0, UserInfo: "", PathAndQuery: "/" }
+            ? new(url.IdnHost, url.Port)
+            : null;
 
     private static TestUser ParseUser(YamlNode node)
     {
@@ -82,19 +91,11 @@ internal static partial class ProofSettingsReader
         );
     }
 
-    private static DnsEndPoint? ParseServer(YamlEntry entry)
-    {
-        var text = ReadText(entry);
-        if (text == "none")
-        {
-            return null;
-        }
-
-        return
-            Uri.TryCreate("tcp://" + text, UriKind.Absolute, out var url) && url is { Port: > 0, UserInfo: "", PathAndQuery: "/" }
-            ? new(url.IdnHost, url.Port)
-            : throw CreateInvalidValueError(entry.Value, entry.Key, "an address such as localhost:5432, or none");
-    }
+    private static DnsEndPoint? ParseServer(YamlEntry entry) =>
+        ReadText(entry) is not "none" and var text
+            ? ParseAddress(text)
+                ?? throw CreateInvalidValueError(entry.Value, entry.Key, "an address such as localhost:5432, or none")
+            : null;
 
     private static ImmutableArray<StubResponse> ParseStub(YamlEntry entry) =>
         [.. RequireList(entry.Value, $"'{entry.Key}'").Select(ParseResponse)];

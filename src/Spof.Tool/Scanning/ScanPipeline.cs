@@ -41,6 +41,7 @@ internal static class ScanPipeline
     /// </summary>
     public static Task<SystemModel> LinkAllProgramsAsync(
         ScanRequest request,
+        ManifestSources sources,
         ProgressLine? progress,
         CancellationToken cancellationToken
     )
@@ -51,7 +52,7 @@ internal static class ScanPipeline
             progress,
             LinkAllPrograms,
             linked => linked,
-            null,
+            sources,
             cancellationToken
         );
 
@@ -91,7 +92,8 @@ internal static class ScanPipeline
         return new(Analyze(system, request, budget, cancellationToken), code, new(sources));
     }
 
-    private static Assessment Analyze(
+    /// <summary>Analyzes a linked system, and applies the settings and the accepted risks.</summary>
+    public static Assessment Analyze(
         SystemModel system,
         ScanRequest request,
         ScanBudget budget,

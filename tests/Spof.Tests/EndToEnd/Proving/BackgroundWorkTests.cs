@@ -27,11 +27,12 @@ public sealed class BackgroundWorkTests
         using var shop = CreateShop(work);
         await shop.BuildAsync();
 
-        var (_, before) = await shop.ProveAsync(Rates);
+        var (beforeCode, before) = await shop.ProveAsync(Rates);
         await shop.RunAsync("fix", rule, "--write");
         await shop.BuildAsync();
-        var (_, after) = await shop.ProveAsync(Rates);
+        var (afterCode, after) = await shop.ProveAsync(Rates);
 
+        Assert.Equal((1, 0), (beforeCode, afterCode));
         Assert.Equal("fails confirmed", GetVerdicts(before, "background Poller", Rates));
         Assert.Contains(outcome, before.ToJsonString(), StringComparison.Ordinal);
         Assert.DoesNotContain("refuted", before.ToJsonString(), StringComparison.Ordinal);

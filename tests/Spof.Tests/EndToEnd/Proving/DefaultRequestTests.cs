@@ -16,6 +16,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
     public async Task The_test_issuer_signs_in_with_a_token_and_a_cookie_and_parameters_are_filled()
     {
         shop.Add(".spof/prove.yml", Stubs + "signIn: { roles: [clerk], scopes: [read, write] }");
+        shop.Add(".spof/requests.http", "POST {{shop}}/account");
 
         var outcomes = await TraceAsync();
 
@@ -23,6 +24,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
         Assert.Equal("succeeded 200", outcomes["GET /v{version:apiVersion}/orders/{orderId}"]);
         Assert.Equal("succeeded 200", outcomes["GET /search"]);
         Assert.Equal("succeeded 200", outcomes["GET /account"]);
+        Assert.Equal("succeeded 200", outcomes["POST /account"]);
         Assert.Equal("succeeded 404", outcomes["GET /bills/{id:guid}"]);
         Assert.Equal("failed 404", outcomes["GET /nothing/{id}"]);
         Assert.Equal("failed 403", outcomes["GET /admin"]);
@@ -37,6 +39,14 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
         shop.Add(".spof/prove.yml", Stubs + "signIn: { audience: other, roles: [clerk], scopes: [read] }");
 
         Assert.Equal("failed 401", (await TraceAsync())["GET /v{version:apiVersion}/orders"]);
+    }
+
+    [Fact]
+    public async Task A_remote_identity_provider_is_replaced_without_a_setting()
+    {
+        var plan = await shop.Add(".spof/prove.yml", "").CreatePlanAsync();
+
+        Assert.Contains(plan.Dependencies, dependency => dependency.IsIssuer);
     }
 
     [Fact]
@@ -105,6 +115,7 @@ public sealed class DefaultRequestTests(DefaultRequestTests.Shop shop) : IClassF
             app.MapHealthChecks("/health").RequireAuthorization();
             app.MapGet("/admin", () => 1).RequireAuthorization(policy => policy.RequireRole("admin"));
             app.MapGet("/account", () => 1).RequireAuthorization(policy => policy.AddAuthenticationSchemes("Cookies").RequireRole("clerk"));
+            app.MapPost("/account", () => 1).RequireAuthorization(policy => policy.AddAuthenticationSchemes("Cookies").RequireRole("clerk"));
             app.Run();
 
             static int FindFreePort()

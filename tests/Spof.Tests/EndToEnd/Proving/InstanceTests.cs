@@ -82,7 +82,7 @@ public sealed class InstanceTests
             Assert.Equal("observed SPOF4011 PUT /photos/{id}", Describe(result, "GET /photos/{id}", phase));
         }
 
-        Assert.Equal(0, code);
+        Assert.Equal((1, "Failed: instances of Shop differ and a restart of Shop loses data."), (code, $"{result["summary"]}"));
         Assert.Contains("InvalidOperationException: No rate for ***", result.ToJsonString(), StringComparison.Ordinal);
         Assert.False(File.Exists(shop[".spof/instances.json"]));
 

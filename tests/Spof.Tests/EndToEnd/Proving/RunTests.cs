@@ -19,7 +19,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         shop.Reset("");
         var before = await shop.RunAsync("routes");
 
-        var (code, result) = await shop.ProveAsync();
+        var (code, result) = await shop.ProveAsync("--expect", "survive");
 
         Assert.Equal("fails confirmed", GetVerdicts(result, "GET /price", Rates));
         Assert.Equal("works confirmed", GetVerdicts(result, "GET /banner", Rates));
@@ -29,7 +29,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Equal("fails notTested", GetVerdicts(result, "POST /price", Rates));
         Assert.Equal("fails confirmed", GetVerdicts(result, "GET /price", Rates, "shortOutage"));
         Assert.Equal("works confirmed", GetVerdicts(result, "startup", Rates));
-        Assert.Equal(1, code);
+        Assert.Equal((1, $"Failed: Shop does not survive a 3 s outage of {Rates}."), (code, $"{result["summary"]}"));
 
         Assert.Matches($"GET /filtered +may need {Rates}", before.Out);
         Assert.Matches($"GET /filtered +requires {Rates}", (await shop.RunAsync("routes")).Out);
@@ -78,7 +78,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
             """
         );
 
-        var (_, result) = await shop.ProveAsync("--trace");
+        var (code, result) = await shop.ProveAsync();
 
         string[] expected =
         [
@@ -92,6 +92,10 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
             "{{undefined}} has no value",
         ];
         Assert.Equal(expected, GetOutcomes(result)[..expected.Length]);
+
+        // The run stops before the first outage. Only the start of two copies was tested.
+        Assert.Equal((4, "startup"), (code, $"{Assert.Single(result["claims"]!.AsArray())!["subject"]}"));
+        Assert.Contains("(200 without the expected text)", $"{result["summary"]}", StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real-token", result.ToJsonString(), StringComparison.Ordinal);
         Assert.Equal(
             ["instances.json", "prove.yml", "requests.http"],
@@ -187,7 +191,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
 
         Assert.Equal(4, code);
         Assert.Equal(
-            "No claim was tested.",
+            "Inconclusive: No claim was tested.",
             Assert.Single(XDocument.Parse(output).Descendants("failure")).Attribute("message")!.Value
         );
     }

@@ -58,7 +58,12 @@ public sealed class InstancePredictionTests
             Root = folder.Root,
             Settings = SpofSettings.Default,
         };
-        var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
+        var system = await ScanPipeline.LinkAllProgramsAsync(
+            request,
+            new(),
+            progress: null,
+            TestContext.Current.CancellationToken
+        );
         var before = Hash();
 
         folder.Add(path, "<Project />");
@@ -87,7 +92,12 @@ public sealed class InstancePredictionTests
             Settings = SpofSettings.Default,
         };
 
-        var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
+        var system = await ScanPipeline.LinkAllProgramsAsync(
+            request,
+            new(),
+            progress: null,
+            TestContext.Current.CancellationToken
+        );
 
         var web = system.AnalyzedTargets.SelectMany(target => target.Components).Single(component => component.Name == "web");
         Assert.Contains(

@@ -62,18 +62,16 @@ public class ProofFolder : IDisposable
     public Task<(int Code, string Out, string Error)> RunAsync(params string[] args) =>
         ShopFixture.RunAsync([.. args, "--path", Root]);
 
-    internal async Task<ProofPlan> CreatePlanAsync()
-    {
-        var request = new ScanRequest
+    internal ScanRequest Request =>
+        new()
         {
             Folder = Root,
             Root = Root,
             Settings = Spof.Model.SpofSettings.Default,
         };
-        var system = await ScanPipeline.LinkAllProgramsAsync(request, progress: null, TestContext.Current.CancellationToken);
-        var files = new ProofFiles(request);
-        return ProofPlanner.CreatePlan(system, files.Root, files.ReadSettings(), allowedHosts: []);
-    }
+
+    internal Task<ProofPlan> CreatePlanAsync() =>
+        new ProofScan(Request).CreatePlanAsync(progress: null, TestContext.Current.CancellationToken);
 
     /// <summary>Tests the program, which must be built, and returns the exit code and the JSON result.</summary>
     public async Task<(int Code, JsonNode Result)> ProveAsync(params string[] args)

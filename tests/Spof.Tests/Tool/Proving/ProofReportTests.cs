@@ -24,21 +24,53 @@ public sealed class ProofReportTests
         Outcome = Failure,
     };
 
+    private static readonly Claim Difference = Confirmed with
+    {
+        Dependency = "shop",
+        Phase = ProofPhase.SecondInstance,
+        Prediction = Prediction.Fails,
+        Outcome = Failure with { Status = 500 },
+        Cause = new("the keys", "SPOF4004", RuleSubject.State, new("Program.cs", 2), []),
+    };
+
     [Fact]
-    public void A_refuted_route_is_shown_with_all_its_phases_and_a_confirmed_route_only_on_request()
+    public void The_report_begins_with_what_broke_and_ends_with_the_verdict()
+    {
+        var text = Format(new([], [Confirmed, Refuted, Difference], ["A warning."]));
+
+        Assert.StartsWith("With a second instance of shop:\nx GET /a answers 500 there.", text, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "\nScan: 2 claims confirmed, 1 refuted, 0 not tested.\nFailed: instances of shop differ.\n",
+            text,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Fact]
+    public void An_accepted_fault_is_shown_with_its_expiry_date()
+    {
+        var acceptance = new Acceptance(AcceptanceState.Accepted, "shop", "", new(2027, 3, 1), Ticket: null, new("risks.yml", 4));
+
+        var text = Format(new([], [Confirmed, Difference], []), acceptance: acceptance);
+
+        Assert.Matches(@"Accepted\s+until\s+2027-03-01\s+\(risks.yml:4\)", text);
+        Assert.EndsWith("Passed, with accepted risks: instances of shop differ.\n", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_claims_are_listed_only_on_request_and_the_refuted_ones_first()
     {
         const string Expected = """
             refuted   shop GET /a without db
                 refused: predicted to work; 200
                 silent: predicted to work; 500 after 3 s
                 Program.cs:7
+            confirmed shop GET /b without db
             """;
         var result = new ProofResult([], [Confirmed with { Subject = "GET /b" }, Refuted, Confirmed], []);
 
-        Assert.StartsWith(Expected, Format(result), StringComparison.Ordinal);
-        Assert.EndsWith("2 claims confirmed, 1 refuted, 0 not tested.\n", Format(result), StringComparison.Ordinal);
-        Assert.DoesNotContain("GET /b", Format(result), StringComparison.Ordinal);
-        Assert.Contains("confirmed shop GET /b without db", Format(result, showsConfirmed: true), StringComparison.Ordinal);
+        Assert.DoesNotContain("predicted", Format(result), StringComparison.Ordinal);
+        Assert.Contains(Expected, Format(result, isDetailed: true), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -46,9 +78,14 @@ public sealed class ProofReportTests
     [InlineData(15, true)]
     public void A_predicted_recovery_is_shown_only_if_it_is_slow(int seconds, bool isShown)
     {
-        var claim = Confirmed with { Phase = ProofPhase.Recovery, Outcome = Success with { Seconds = seconds } };
+        var claim = Confirmed with
+        {
+            Subject = Claim.ProcessSubject,
+            Phase = ProofPhase.Recovery,
+            Outcome = Success with { Seconds = seconds },
+        };
 
-        Assert.Equal(isShown, Format(new([], [claim], [])).Contains("after an outage of db", StringComparison.Ordinal));
+        Assert.Equal(isShown, Format(new([], [claim], [])).Contains("recovered after", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -57,7 +94,7 @@ public sealed class ProofReportTests
         const string Expected = """
               shop GET /a calls db, cache (sometimes), mail (not found by the scan)
               shop GET /b calls nothing
-            ! shop GET /c (a.http:2) is left out, because it fails without an outage: 500
+            ! shop GET /c (a.http:2) fails without an outage: 500
             """;
         TracedCall[] calls =
         [
@@ -126,15 +163,19 @@ public sealed class ProofReportTests
     }
 
     [Fact]
-    public void A_JUnit_case_fails_only_if_something_fails_that_should_work()
+    public void A_JUnit_case_fails_only_for_a_fault()
     {
-        var betterThanPredicted = Refuted with { Prediction = Prediction.Fails, Outcome = Success };
+        var untested = Confirmed with { Verdict = ClaimVerdict.NotTested, Reason = "it runs in the background" };
         using var output = new StringWriter();
 
-        new ProofReport(new([], [Confirmed, Refuted, betterThanPredicted], []), isTraceOnly: false).WriteJUnit(output);
+        ProofJUnitReport.Write(output, new(new([], [Confirmed, Refuted, Difference, untested], [])));
 
         Assert.Equal(
-            ["failure: predicted to work; 500 after 3 s", "skipped: predicted to fail; 200"],
+            [
+                "failure: Failed: instances of shop differ.",
+                "failure: instances of shop differ: 500",
+                "skipped: it runs in the background",
+            ],
             XDocument
                 .Parse($"{output}")
                 .Descendants("testcase")
@@ -143,10 +184,11 @@ public sealed class ProofReportTests
         );
     }
 
-    private static string Format(ProofResult result, bool showsConfirmed = false)
+    private static string Format(ProofResult result, bool isDetailed = false, Acceptance? acceptance = null)
     {
         using var output = new StringWriter { NewLine = "\n" };
-        new ProofReport(result, isTraceOnly: result.Claims.IsEmpty).WriteText(output, TerminalStyle.Plain, showsConfirmed);
+        var verdict = new ProofVerdict(result with { IsTraceOnly = result.Claims.IsEmpty }, findAcceptance: _ => acceptance);
+        new ProofTextReport(output, TerminalStyle.Plain, isDetailed).Write(verdict);
         return output.ToString();
     }
 }
