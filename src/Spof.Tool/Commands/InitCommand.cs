@@ -20,11 +20,16 @@ internal static class InitCommand
             HelpName = "kind",
             Description = "The CI system: github, azure, gitlab, none. Default: the one that the repository uses.",
         }.AcceptOnlyFromAmong("github", "azure", "gitlab", "none");
+        var prove = new Option<bool>("--prove")
+        {
+            Description = "Also add a CI job that starts the servers and runs 'spof prove'.",
+        };
         var agents = new Option<bool>("--agents") { Description = "Also add instructions for coding assistants to AGENTS.md." };
         var force = new Option<bool>("--force") { Description = "Overwrite spof.yml, the baseline and the pipeline." };
         var command = new Command("init", "Ask up to five questions, and set up spof.yml, a baseline and CI")
         {
             ci,
+            prove,
             agents,
             force,
         };
@@ -79,12 +84,16 @@ internal static class InitCommand
             var settingsStep = draft.Save(files);
             var baselineStep = await setup.WriteBaselineAsync(settings, assessment, hasConfiguredBaseline, cancellationToken);
             var manifestStep = setup.AddToolManifest();
+            SetupStep[] proofSteps = parsed.GetValue(prove)
+                ? [await setup.WriteProofJobAsync(parsed.GetValue(ci), cancellationToken)]
+                : [];
             SetupStep[] steps =
             [
                 settingsStep,
                 baselineStep,
                 manifestStep,
                 setup.WritePipeline(parsed.GetValue(ci)),
+                .. proofSteps,
                 setup.AddAgentInstructions(parsed.GetValue(agents), isLocalTool: manifestStep.Action != SetupAction.Skipped),
             ];
             files.Write();

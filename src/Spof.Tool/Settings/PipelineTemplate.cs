@@ -7,7 +7,8 @@ namespace Spof.Tool.Settings;
 /// <param name="MarkerPaths">The files and folders that show that a repository uses this CI system.</param>
 /// <param name="Path">The file to write, relative to the root.</param>
 /// <param name="NextStep">What the user must do or know.</param>
-internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, string Path, string NextStep)
+/// <param name="ProofNextStep">The same for the job that runs <c>spof prove</c>.</param>
+internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, string Path, string NextStep, string ProofNextStep)
 {
     public static readonly PipelineTemplate[] All =
     [
@@ -15,16 +16,27 @@ internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, strin
             "gitlab",
             [".gitlab-ci.yml"],
             ".gitlab/spof.yml",
-            "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml, and set DOTNET_SDK_IMAGE to an image with the .NET 11 SDK."
+            "Add 'include: { local: .gitlab/spof.yml }' to .gitlab-ci.yml, and set DOTNET_SDK_IMAGE to an image with the .NET 11 SDK.",
+            "Add 'include: { local: .gitlab/spof-prove.yml }' to .gitlab-ci.yml."
         ),
         new(
             "azure",
             ["azure-pipelines.yml", "azure-pipelines.yaml", ".azure-pipelines"],
             ".azure-pipelines/spof.yml",
-            "Add '- template: /.azure-pipelines/spof.yml' to the jobs of a pipeline."
+            "Add '- template: /.azure-pipelines/spof.yml' to the jobs of a pipeline.",
+            "Create a pipeline from this file, without variables or service connections."
         ),
-        new("github", [".github"], ".github/workflows/spof.yml", "The workflow scans and comments on pull requests."),
+        new(
+            "github",
+            [".github"],
+            ".github/workflows/spof.yml",
+            "The workflow scans and comments on pull requests.",
+            "The workflow proves each pull request."
+        ),
     ];
+
+    /// <summary>Gets the file of the job that runs <c>spof prove</c>, relative to the root.</summary>
+    public string ProofPath => Path.Replace("spof.yml", "spof-prove.yml", StringComparison.Ordinal);
 
     /// <summary>Returns the text of the pipeline.</summary>
     /// <param name="scannedPath">The folder or project to scan, relative to the root.</param>
@@ -39,6 +51,12 @@ internal sealed record PipelineTemplate(string Name, string[] MarkerPaths, strin
                 .Replace("RESTORE_PACKAGES: \"false\"", "RESTORE_PACKAGES: \"true\"", StringComparison.Ordinal);
         }
 
+        return Fill(text, scannedPath, defaultBranch);
+    }
+
+    /// <summary>Returns the text of a template with the scanned path and the default branch.</summary>
+    public static string Fill(string text, string scannedPath, string? defaultBranch)
+    {
         if (defaultBranch is not (null or "main" or "master"))
         {
             text = text.Replace(

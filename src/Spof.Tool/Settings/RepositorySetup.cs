@@ -3,8 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Spof.Analysis;
 using Spof.Model.Json;
+using Spof.Proving.Planning;
 using Spof.Tool.Baselines;
 using Spof.Tool.Output;
+using Spof.Tool.Proving;
 using Spof.Tool.Scanning;
 
 namespace Spof.Tool.Settings;
@@ -126,35 +128,37 @@ internal sealed class RepositorySetup(ScanRequest request, ScanScope scope, Pend
     /// <param name="ci">The value of <c>--ci</c>; null to detect the CI system.</param>
     public SetupStep WritePipeline(string? ci)
     {
-        var pipeline = Array.Find(PipelineTemplate.All, p =>
-            ci is null ? p.MarkerPaths.Any(marker => Path.Exists(Path.Join(request.Root, marker))) : p.Name == ci
-        );
-        if (pipeline is null)
+        if (FindPipeline(ci) is not { } pipeline)
         {
-            var reason = ci is null ? "No CI system was found. Use --ci github, azure or gitlab." : "You chose --ci none.";
-            return new(SetupAction.Skipped, "CI pipeline", reason);
+            return SkipPipeline("CI pipeline", ci);
         }
 
-        var scannedPath = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
-        var branch = Path.Exists(Path.Join(request.Root, ".git"))
-            ? Git.Run(request.Root, "symbolic-ref", "refs/remotes/origin/HEAD")
-            : null;
-        scannedPath = scannedPath.StartsWith('-') ? $"./{scannedPath}" : scannedPath;
-        var file = Path.Join(request.Root, pipeline.Path);
-        if (request.Folder != request.Root && File.Exists(file) && !PipelineTemplate.Scans(files.Read(file), scannedPath))
-        {
-            return new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), "It scans another path. Add this one by hand.");
-        }
-
-        var text = pipeline.Render(
-            scannedPath,
-            request.ShouldRestorePackages,
-            branch?.Trim().Replace("refs/remotes/origin/", "", StringComparison.Ordinal)
-        );
+        var text = pipeline.Render(GetScannedPath(), request.ShouldRestorePackages, FindDefaultBranch());
         var restoreNote = request.ShouldRestorePackages
             ? "It restores packages, which runs the MSBuild code of each pull request."
             : "It restores no packages; 'spof init --restore' writes one that does.";
-        return CreateFile(file, text, $"{pipeline.NextStep} {restoreNote}");
+        return CreatePipelineFile(pipeline.Path, text, $"{pipeline.NextStep} {restoreNote}");
+    }
+
+    /// <summary>Writes the job that runs <c>spof prove</c> with its servers as containers.</summary>
+    /// <param name="ci">The value of <c>--ci</c>; null to detect the CI system.</param>
+    /// <param name="cancellationToken">Cancels the scan for the servers.</param>
+    public async Task<SetupStep> WriteProofJobAsync(string? ci, CancellationToken cancellationToken)
+    {
+        if (FindPipeline(ci) is not { } pipeline)
+        {
+            return SkipPipeline("Job for spof prove", ci);
+        }
+
+        var servers = JobContainer.FindAll(await new ProofScan(request).CreatePlanAsync(progress: null, cancellationToken));
+        var job = new ProofJob(pipeline, [.. servers.Select(server => server.Container).OfType<JobContainer>()]);
+        var missing = servers.Where(server => server.Container is null).Select(server => SafeText.MakeSafe(server.Dependency));
+        var containerNote = missing.ToList() is [_, ..] names ? $" Add a container for {Phrases.FormatList(names)}." : "";
+        return CreatePipelineFile(
+            pipeline.ProofPath,
+            PipelineTemplate.Fill(job.Render(), GetScannedPath(), FindDefaultBranch()),
+            $"{pipeline.ProofNextStep} It runs the repository's code, so give it no secret.{containerNote}"
+        );
     }
 
     /// <summary>Appends instructions for coding assistants to <c>AGENTS.md</c> if they are requested.</summary>
@@ -182,6 +186,39 @@ internal sealed class RepositorySetup(ScanRequest request, ScanScope scope, Pend
                 + (isLocalTool ? instructions : instructions.Replace("dotnet spof", "spof", StringComparison.Ordinal)),
             "It tells coding assistants when to run spof."
         );
+    }
+
+    private static SetupStep SkipPipeline(string name, string? ci) =>
+        new(
+            SetupAction.Skipped,
+            name,
+            ci is null ? "No CI system was found. Use --ci github, azure or gitlab." : "You chose --ci none."
+        );
+
+    private PipelineTemplate? FindPipeline(string? ci) =>
+        Array.Find(PipelineTemplate.All, p =>
+            ci is null ? p.MarkerPaths.Any(marker => Path.Exists(Path.Join(request.Root, marker))) : p.Name == ci
+        );
+
+    private string GetScannedPath()
+    {
+        var path = Path.GetRelativePath(request.Root, request.ProjectFile ?? request.Folder).Replace('\\', '/');
+        return path.StartsWith('-') ? $"./{path}" : path;
+    }
+
+    private string? FindDefaultBranch() =>
+        Path.Exists(Path.Join(request.Root, ".git"))
+            ? Git.Run(request.Root, "symbolic-ref", "refs/remotes/origin/HEAD")
+                ?.Trim()
+                .Replace("refs/remotes/origin/", "", StringComparison.Ordinal)
+            : null;
+
+    private SetupStep CreatePipelineFile(string path, string text, string nextStep)
+    {
+        var file = Path.Join(request.Root, path);
+        return request.Folder != request.Root && File.Exists(file) && !PipelineTemplate.Scans(files.Read(file), GetScannedPath())
+            ? new(SetupAction.Kept, RepositoryFile.GetDisplayPath(file), "It scans another path. Add this one by hand.")
+            : CreateFile(file, text, nextStep);
     }
 
     /// <summary>Returns the major version of the SDK that a global.json selects; null if none does.</summary>
