@@ -199,7 +199,7 @@ public sealed record ProofResult(
     /// <summary>True if the run had no outages.</summary>
     public bool IsTraceOnly { get; init; }
 
-    /// <summary>True if the requests were traced, and the scan predicts that a route calls a dependency that the run tests.</summary>
+    /// <summary>True if the requests were traced, and a route is expected to call a dependency that the run tests.</summary>
     public bool ExpectsCalls { get; init; }
 
     /// <summary>The number of the tested routes that failed during a short outage in the previous run, by dependency.</summary>

@@ -125,6 +125,11 @@ public sealed class ProofVerdict
             return $"No route that calls {Phrases.FormatList(names)} was tested. Write a request for one, or set the server to 'none'.";
         }
 
+        if (result.InstanceRuns.FirstOrDefault(run => run is { ComparedRoutes: 0, Writes: 0, UntriedRoutes: > 0 }) is { } idle)
+        {
+            return $"No route of {idle.Program} was tried with a second instance. Write a request for one.";
+        }
+
         if (expectsSurvival && !outageClaims.Any(claim => claim is { Phase: ProofPhase.ShortOutage, IsDecided: true }))
         {
             return $"No route was tested with a {ProofPhase.ShortOutage.Describe()}.";

@@ -80,7 +80,7 @@ internal sealed class ProofRunner(
             await TraceAsync(testBed, tracer, requests, readDocuments);
             starter.RecordCrashes();
             _expectsCalls = options.Dependencies.Any(dependency =>
-                dependency.UntestableReason is null && IsCalledByRoute(dependency)
+                dependency.UntestableReason is null && MayBeCalledByRoute(dependency)
             );
             if (!options.IsTraceOnly && CanContinue())
             {
@@ -289,15 +289,21 @@ internal sealed class ProofRunner(
             : "no running program calls it";
     }
 
-    private bool IsCalledByRoute(PlannedDependency dependency) =>
-        (
+    /// <summary>Without a request for any route, no trace shows the calls that the scan has missed.</summary>
+    private bool MayBeCalledByRoute(PlannedDependency dependency)
+    {
+        var hasOnlyProbes = _traces.TrueForAll(traced => traced.Request.Probe != ProbeKind.None);
+        var routes =
             from program in plan.Programs
-            where program != dependency.Program
+            where program != dependency.Program && program.Calls(dependency)
             from entry in program.Project.Entries
             where entry.Kind == EntryKind.Route && IsSelected(program, entry.Name)
-            from need in entry.Needs
-            select program.DependenciesByClient.GetValueOrDefault(need.Dependency)
-        ).Contains(dependency);
+            where
+                hasOnlyProbes
+                || entry.Needs.Any(need => program.DependenciesByClient.GetValueOrDefault(need.Dependency) == dependency)
+            select entry;
+        return routes.Any();
+    }
 
     /// <summary>Returns an untested claim for each route, consumer and job that the scan connects with a dependency.</summary>
     private IEnumerable<Claim> GetPredictedClaims(PlannedDependency dependency) =>

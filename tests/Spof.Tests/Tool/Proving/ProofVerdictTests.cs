@@ -102,6 +102,20 @@ public sealed class ProofVerdictTests
         Assert.Equal(expected, new ProofVerdict(result, findAcceptance: accepted.Find).Status);
     }
 
+    [Theory]
+    [InlineData(0, 3, ProofStatus.Inconclusive)]
+    [InlineData(1, 3, ProofStatus.Passed)]
+    [InlineData(0, 0, ProofStatus.Passed)]
+    public void A_program_does_not_pass_while_none_of_its_routes_was_tried(int writes, int untried, ProofStatus expected)
+    {
+        var result = new ProofResult([], [ExpectedFailure], [])
+        {
+            InstanceRuns = [new("admin", "code:Admin", 0, writes, untried)],
+        };
+
+        Assert.Equal(expected, new ProofVerdict(result).Status);
+    }
+
     [Fact]
     public void Outages_are_pointless_while_only_probes_reach_a_dependency()
     {
