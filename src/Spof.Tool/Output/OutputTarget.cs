@@ -45,7 +45,7 @@ internal sealed record OutputTarget(OutputFormat Format, string Path)
     public static string FormatNames => string.Join(", ", Enum.GetNames<OutputFormat>()).ToLowerInvariant();
 
     /// <summary>Whether the format shows the edit that resolves a finding.</summary>
-    public bool CanShowEdits => Format is OutputFormat.Sarif or OutputFormat.Html or OutputFormat.Md or OutputFormat.Comment;
+    public bool CanShowEdits => Format is OutputFormat.Sarif or OutputFormat.Html or OutputFormat.Md;
 
     /// <summary>Whether this is a JSON file that later commands can read. A device cannot be read back.</summary>
     public bool IsReadableJsonFile =>

@@ -174,7 +174,7 @@ public sealed class DeclaredSecretTests
     {
         using var folder = new FixFolder(FilesByCase["NoEcho in a file of one line"]);
 
-        Assert.Contains("- …false\n+ …true\n", await folder.RunAsync("scan", "-o", "comment=-"), StringComparison.Ordinal);
+        Assert.Contains("- …false\n+ …true\n", await folder.RunAsync("scan", "-o", "md=-"), StringComparison.Ordinal);
     }
 
     [Theory]

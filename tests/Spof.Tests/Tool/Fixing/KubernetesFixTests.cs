@@ -262,13 +262,13 @@ public sealed class KubernetesFixTests
             .Add("spof.yml", "rules: { SPOF7003: { level: warning } }");
 
         var sarif = await folder.RunAsync("scan", "--format", "sarif");
-        var comment = await folder.RunAsync("scan", "--format", "comment");
+        var summary = await folder.RunAsync("scan", "--format", "md");
         var withoutFixes = await folder.RunAsync("scan", "--format", "sarif", "--fixes", "none");
 
         var result = JsonNode.Parse(sarif)!["runs"]![0]!["results"]!.AsArray().Single(other => other!["fixes"] is not null)!;
         var replacement = result["fixes"]![0]!["artifactChanges"]![0]!["replacements"]![0]!;
         Assert.Contains("topologySpreadConstraints:", $"{replacement["insertedContent"]}", StringComparison.Ordinal);
-        Assert.Matches(@"```diff\n@@ web.yaml:\d+ @@\n\+ +topologySpreadConstraints:", comment);
+        Assert.Matches(@"```diff\n@@ web.yaml:\d+ @@\n\+ +topologySpreadConstraints:", summary);
         Assert.DoesNotContain("artifactChanges", withoutFixes, StringComparison.Ordinal);
     }
 }
