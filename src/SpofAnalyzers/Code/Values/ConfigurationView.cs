@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis.Text;
 
@@ -25,6 +26,8 @@ internal sealed class ConfigurationView
 
     private readonly IReadOnlyList<IReadOnlyList<ParsedConfigurationFile>> _filesByFolder;
     private readonly HashSet<string> _ignoredEnvironments;
+    private readonly List<List<ParsedConfigurationFile>> _filesByEnvironment;
+    private readonly ConcurrentDictionary<string, IReadOnlyList<ConfigurationValue>> _valuesByKey = new();
 
     private ConfigurationView(
         IReadOnlyList<IReadOnlyList<ParsedConfigurationFile>> folders,
@@ -33,6 +36,7 @@ internal sealed class ConfigurationView
     {
         _filesByFolder = folders;
         _ignoredEnvironments = new HashSet<string>(ignoredEnvironments, StringComparer.OrdinalIgnoreCase);
+        _filesByEnvironment = [.. folders.SelectMany(ListFilesByEnvironment)];
     }
 
     /// <summary>Creates the view. Files that are not configuration files or are malformed are skipped.</summary>
@@ -65,28 +69,17 @@ internal sealed class ConfigurationView
 
     /// <summary>Returns the distinct values of a key in all environments that are not ignored, that of production first.</summary>
     /// <param name="key">The key, which is normalized before the lookup.</param>
-    public IReadOnlyList<ConfigurationValue> GetValues(string key)
-    {
-        if (_filesByFolder.Count == 0)
-        {
-            return [];
-        }
-
-        var normalized = ConfigurationKey.Normalize(key);
-        var values = new List<ConfigurationValue>();
-        foreach (var folder in _filesByFolder)
-        {
-            foreach (var environment in ListEnvironments(folder))
-            {
-                if (GetEffectiveValue(folder, environment, normalized) is { } value && !values.Contains(value))
-                {
-                    values.Add(value);
-                }
-            }
-        }
-
-        return values;
-    }
+    public IReadOnlyList<ConfigurationValue> GetValues(string key) =>
+        _filesByEnvironment.Count == 0
+            ? []
+            : _valuesByKey.GetOrAdd(ConfigurationKey.Normalize(key), normalized =>
+                [
+                    .. _filesByEnvironment
+                        .Select(files => GetEffectiveValue(files, normalized))
+                        .OfType<ConfigurationValue>()
+                        .Distinct(),
+                ]
+            );
 
     /// <summary>Returns the keys and values of one file that may apply in production; none for an ignored environment.</summary>
     /// <param name="path">The path of the file, as passed to <see cref="FromFiles"/>.</param>
@@ -140,35 +133,25 @@ internal sealed class ConfigurationView
     private bool IsIgnored(ParsedConfigurationFile file) =>
         file.Name.Environment is not null && _ignoredEnvironments.Contains(file.Name.Environment);
 
-    /// <summary>Returns a key's value in one environment.</summary>
+    /// <summary>Returns the files of each environment of a folder, those that take precedence first.</summary>
     /// <remarks>App-specific files override <c>appsettings</c>, and an environment's file overrides its base file.</remarks>
-    private static ConfigurationValue? GetEffectiveValue(
-        IReadOnlyList<ParsedConfigurationFile> folder,
-        string? environment,
-        string key
-    )
+    private IEnumerable<List<ParsedConfigurationFile>> ListFilesByEnvironment(IReadOnlyList<ParsedConfigurationFile> folder)
     {
-        foreach (var isAppSpecific in new[] { true, false })
-        {
-            foreach (var isEnvironmentFile in new[] { true, false })
-            {
-                foreach (var file in folder)
-                {
-                    var matchesEnvironment = isEnvironmentFile
-                        ? environment is not null
-                            && string.Equals(file.Name.Environment, environment, StringComparison.OrdinalIgnoreCase)
-                        : file.Name.Environment is null;
-                    var isWanted = file.Name.IsAppSpecific == isAppSpecific && matchesEnvironment;
-                    if (isWanted && file.Settings.TryGetValue(key, out var setting))
-                    {
-                        return MayApplyInProduction(setting.Value, isEnvironmentFile) ? CreateValue(file, setting) : null;
-                    }
-                }
-            }
-        }
-
-        return null;
+        var byEnvironment = folder.ToLookup(file => file.Name.Environment ?? "", StringComparer.OrdinalIgnoreCase);
+        return ListEnvironments(folder)
+            .Select(environment =>
+                byEnvironment[environment ?? ""]
+                    .Concat(byEnvironment[""])
+                    .OrderByDescending(file => file.Name.IsAppSpecific)
+                    .ToList()
+            );
     }
+
+    private static ConfigurationValue? GetEffectiveValue(List<ParsedConfigurationFile> files, string key) =>
+        files.Find(candidate => candidate.Settings.ContainsKey(key)) is { } file
+        && MayApplyInProduction(file.Settings[key].Value, isEnvironmentFile: file.Name.Environment is not null)
+            ? CreateValue(file, file.Settings[key])
+            : null;
 
     /// <summary>Returns false for an empty value, which is set elsewhere, and for a loopback address in a base file.</summary>
     private static bool MayApplyInProduction(string? value, bool isEnvironmentFile)
