@@ -8,6 +8,9 @@ namespace Spof.Benchmarks.Profiles;
 /// <param name="tool">The folder of the published tool, compiled ahead of time without a profile.</param>
 internal sealed class ScanProfile(string tool)
 {
+    /// <summary>The samples beside the main one that use other formats and libraries.</summary>
+    private static readonly string[] OtherSamples = ["Bookings", "FragileShopChart", "LendingCloud", "ResilientShop"];
+
     /// <returns>The number of methods in the profile.</returns>
     public async Task<int> WriteAsync(string profile, string sample, string folder)
     {
@@ -19,6 +22,7 @@ internal sealed class ScanProfile(string tool)
             ["scan", sample, "--no-cache", "-o", Path.Join(folder, "result.json"), "-o", Path.Join(folder, "result.sarif")],
             ["fail", "orders-db", "--path", sample],
             ["doctor", "--path", sample],
+            .. OtherSamples.Select(name => (string[])["scan", Path.Join(sample, "..", name)]),
         ];
         var methods = new HashSet<MethodBase>();
         foreach (var scan in scans)
