@@ -45,12 +45,19 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
 
     /// <summary>Returns true if the edits have changed only their own objects.</summary>
     /// <remarks>Code that would throw may come from any of them, so it does not count as revealed by only one.</remarks>
-    public bool IsLimitedTo(IReadOnlyList<Finding> findings, List<ProposedEdit> edits) =>
-        edits
-            .SelectMany(edit => edit.ObjectNames)
-            .ToHashSet()
-            .IsSupersetOf(Changed.Concat(Results).Select(objects => objects.Key))
-        && Raised.All(other => !BreakingRuleIds.Contains(other.RuleId) || findings.All(finding => IsRevealedBy(other, finding)));
+    public bool IsLimitedTo(IReadOnlyList<Finding> findings, List<ProposedEdit> edits)
+    {
+        var editsByName = edits
+            .SelectMany(edit => edit.ObjectNames, (edit, name) => (Name: name, Edit: edit))
+            .ToLookup(pair => pair.Name, pair => pair.Edit);
+        return Changed
+                .Concat(Results)
+                .SelectMany(objects => objects)
+                .All(item => editsByName[item.Name].Any(edit => edit.MayAffect(item.Source)))
+            && Raised.All(other =>
+                !BreakingRuleIds.Contains(other.RuleId) || findings.All(finding => IsRevealedBy(other, finding))
+            );
+    }
 
     /// <summary>
     /// Returns why an edit changes more than it should; null if it changes only its own objects in one environment.
@@ -95,7 +102,7 @@ internal sealed class EditProof(EditableScan earlier, EditableScan later)
         List<RenderedObject> Select(ILookup<string, RenderedObject> objects) =>
             [
                 .. isOneOfSeveral
-                    ? edit.ObjectNames.Distinct().SelectMany(name => objects[name])
+                    ? edit.ObjectNames.Distinct().SelectMany(name => objects[name]).Where(item => edit.MayAffect(item.Source))
                     : objects.SelectMany(named => named),
             ];
 

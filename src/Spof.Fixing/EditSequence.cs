@@ -65,7 +65,8 @@ internal sealed class EditSequence(EditedSystem start, CancellationToken cancell
                     TextHunk.Rebase(change, texts.GetValueOrDefault(change.Path) ?? start.ReadText(change.Path))
                 )
                 .ToList();
-            if (changes.Contains(null))
+            changes.RemoveAll(change => change is { IsNewFile: false } && change.Before == change.After);
+            if (changes.Count == 0 || changes.Contains(null))
             {
                 return null;
             }

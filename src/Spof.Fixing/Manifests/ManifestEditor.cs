@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Spof.Manifests.Clouds;
 using Spof.Manifests.Scanning;
 
 namespace Spof.Fixing.Manifests;
@@ -15,8 +16,30 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
             .. sources.ChartsAndOverlays.SelectMany(deployment =>
                 Renderings.Enumerate(deployment, sources.ScanContext!.Environment)
             ),
-            .. sources.ScanContext!.Clouds.Analyzed.Concat(sources.ScanContext.Clouds.Variants).SelectMany(Renderings.Enumerate),
+            .. CloudDeployments.SelectMany(Renderings.Enumerate),
         ];
+
+    private IEnumerable<CloudDeployment> CloudDeployments =>
+        sources.ScanContext!.Clouds.Analyzed.Concat(sources.ScanContext.Clouds.Variants);
+
+    /// <summary>Gets the charts, overlays and root modules that read each file.</summary>
+    private ILookup<string, string> SourcesByPath =>
+        field ??= sources
+            .ChartsAndOverlays.Select(deployment =>
+                (Source: Renderings.GetSource(deployment), Paths: deployment.Context.OpenedPaths.AsEnumerable())
+            )
+            .Concat(
+                CloudDeployments.Select(deployment =>
+                    (
+                        Source: Renderings.GetSource(deployment),
+                        Paths: deployment
+                            .Evaluation.OpenedPaths.Union(deployment.Evaluation.ModulePaths)
+                            .Union(deployment.Root.SourcePaths)
+                    )
+                )
+            )
+            .SelectMany(reader => reader.Paths, (reader, path) => (Path: path, reader.Source))
+            .ToLookup(pair => pair.Path, pair => pair.Source);
 
     private SecretLineFinder SecretLines => field ??= new(sources);
 
@@ -122,7 +145,7 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
                 return [];
             }
 
-            changes.Add(change);
+            changes.Add(change with { Redo = edit.Redo });
         }
 
         return FileChange.Combine(changes);
@@ -150,6 +173,9 @@ internal sealed partial class ManifestEditor(ManifestSources sources)
                 yield return edit.Description with
                 {
                     Changes = [.. changes.Select(SecretLines.Mark)],
+                    Sources = changes.All(change => SourcesByPath.Contains(change.Path))
+                        ? [.. changes.SelectMany(change => SourcesByPath[change.Path])]
+                        : [],
                 };
             }
         }

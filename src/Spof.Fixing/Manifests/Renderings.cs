@@ -16,10 +16,14 @@ internal static class Renderings
 
     public static string GetName(CloudResource resource, SymbolicValueTable symbols) => symbols.GetDisplayName(resource.Id);
 
+    public static string GetSource(RenderedDeployment deployment) => $"{deployment.At.Path} {deployment.Folder}";
+
+    public static string GetSource(CloudDeployment deployment) => $"{deployment.Root.Path} {deployment.Parameters.Variant}";
+
     public static IEnumerable<RenderedObject> Enumerate(RenderedDeployment deployment, string analyzedEnvironment) =>
         deployment.Objects.Select(node => new RenderedObject(
             GetEnvironment(deployment.Variant, analyzedEnvironment),
-            $"{deployment.At.Path} {deployment.Folder}",
+            GetSource(deployment),
             GetName(node["kind"]?.Text, node.Find("metadata", "name")?.Text),
             KubernetesObjectReader.IsControllerKind(node["kind"]?.Text ?? ""),
             Flatten(YamlValueConverter.Default.ToValue(node), int.MaxValue, text => text)
@@ -40,7 +44,7 @@ internal static class Renderings
             });
             yield return new(
                 GetEnvironment(variant, deployment.Environment),
-                $"{root.Path} {deployment.Parameters.Variant}",
+                GetSource(deployment),
                 GetName(resource, evaluation.Symbols),
                 IsWorkload: true,
                 values

@@ -11,7 +11,16 @@ internal sealed partial class TemplateInsertion(KubernetesObject item, FieldChan
 {
     /// <summary>Creates the edit.</summary>
     /// <param name="condition">The template expression under which the field is rendered; null to render it always.</param>
-    public TextEdit Insert(string? condition) => new(next, text => Insert(text, condition));
+    /// <remarks>A field under a condition changes no object by itself, so the objects of one template can share it.</remarks>
+    public TextEdit Insert(string? condition) =>
+        new(next, text => Insert(text, condition))
+        {
+            Redo = condition is null
+                ? null
+                : text => text.Contains(FormatCondition(condition), StringComparison.Ordinal) ? text : null,
+        };
+
+    private static string FormatCondition(string condition) => "{{- if " + condition + " }}";
 
     [GeneratedRegex(@"(?<=\bn?indent +)\d{1,3}\b")]
     private static partial Regex GetIndentWidthRegex();
@@ -33,7 +42,7 @@ internal sealed partial class TemplateInsertion(KubernetesObject item, FieldChan
             return null;
         }
 
-        string[] added = condition is null ? field : [$"{indent}{{{{- if {condition} }}}}", .. field, indent + "{{- end }}"];
+        string[] added = condition is null ? field : [indent + FormatCondition(condition), .. field, indent + "{{- end }}"];
         return lines.InsertBefore(next.Line, added).ToString();
     }
 

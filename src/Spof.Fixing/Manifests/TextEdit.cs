@@ -9,6 +9,9 @@ internal sealed record TextEdit(SourcePosition At, Func<string, string?> Apply)
 {
     private const int MaxOccurrences = 2;
 
+    /// <inheritdoc cref="FileChange.Redo"/>
+    public Func<string, string?>? Redo { get; init; }
+
     /// <summary>
     /// Returns alternative edits that replace a literal. A position may be that of the key, and the line may hold the same literal
     /// twice, as in <c>prod ? 1 : 1</c>.

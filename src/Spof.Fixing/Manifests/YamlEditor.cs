@@ -17,13 +17,18 @@ internal sealed partial class YamlEditor
     private YamlEditor(string text, string? nextKey) => (_lines, _formatter, _nextKey) = (new(text), new(text), nextKey);
 
     /// <summary>Creates an edit that sets a value in the first document of a file, and adds the keys that are missing.</summary>
-    public static TextEdit SetInFile(string file, string[] path, Value value) =>
-        new(new(file, 1), text => YamlReader.Read(file, text) switch
+    public static TextEdit SetInFile(string file, string[] path, Value value)
+    {
+        return new(new(file, 1), Apply) { Redo = Apply };
+
+        string? Apply(string text) =>
+            YamlReader.Read(file, text) switch
             {
                 { FirstFatalError: not null } => null,
                 { Documents: [{ IsNull: false } root, ..] } => new YamlEditor(text, nextKey: null).Set(root, path, value),
                 _ => new YamlEditor(text, nextKey: null).AppendToEmptyFile(path, value),
-            });
+            };
+    }
 
     /// <summary>Creates an edit that sets a value inside a mapping, and adds the keys that are missing.</summary>
     /// <param name="at">The position of the mapping, of its key, or of one of its keys that has a scalar value.</param>

@@ -41,6 +41,9 @@ internal sealed class EvaluationContext(
     /// <summary>The paths of the files that were opened.</summary>
     public HashSet<string> OpenedPaths { get; } = [];
 
+    /// <summary>The paths of the files of the evaluated Terraform modules, which are parsed once for all deployments.</summary>
+    public HashSet<string> ModulePaths { get; } = [];
+
     /// <summary>Opens a scanned file and records it as an input. Returns null if there is no such file.</summary>
     public ManifestFile? OpenFile(string? path)
     {

@@ -39,6 +39,12 @@ public sealed record FileChange(string Path, string Before, string After)
     /// <summary>The lines of <see cref="Before"/> that hold a declared secret, trimmed. They are not part of the equality.</summary>
     public ImmutableHashSet<string> SecretLines { get; init; } = [];
 
+    /// <summary>
+    /// Makes the same change to a text in which other edits touch its lines, or returns null. Null if the change depends on
+    /// those lines. It is not part of the equality.
+    /// </summary>
+    public Func<string, string?>? Redo { get; init; }
+
     public bool Equals(FileChange? other) =>
         other is not null && (Path, Before, After, IsNewFile) == (other.Path, other.Before, other.After, other.IsNewFile);
 
@@ -73,6 +79,9 @@ public sealed record FileChange(string Path, string Before, string After)
         {
             After = next.After,
             SecretLines = first.SecretLines.Union(next.SecretLines),
+            Redo = (first.Redo, next.Redo) is ({ } earlier, { } later)
+                ? text => earlier(text) is { } edited ? later(edited) : null
+                : null,
         };
 }
 
@@ -89,6 +98,9 @@ public sealed record ProposedEdit(string Summary)
 
     /// <summary>The names of the <see cref="RenderedObject"/> items that the edit may change, or the paths of the projects that it affects; empty for any.</summary>
     public ImmutableArray<string> ObjectNames { get; init; } = [];
+
+    /// <summary>The values of <see cref="RenderedObject.Source"/> that read a changed file; empty for any.</summary>
+    public ImmutableHashSet<string> Sources { get; init; } = [];
 
     /// <summary>The number of existing values that the edit may change or remove in one of those objects.</summary>
     public int MaxChangedValues { get; init; }
@@ -122,6 +134,9 @@ public sealed record ProposedEdit(string Summary)
 
     /// <summary>The reason why the edit would do harm or is impossible; null if it can be tried.</summary>
     public Refusal? Refusal { get; init; }
+
+    /// <summary>Returns false if a chart, overlay or root module reads none of the changed files.</summary>
+    public bool MayAffect(string source) => Sources.IsEmpty || Sources.Contains(source);
 
     /// <summary>Creates an edit that is refused.</summary>
     public static ProposedEdit Refuse(string reason, SourcePosition? at) => new("") { Refusal = new(reason, at) };

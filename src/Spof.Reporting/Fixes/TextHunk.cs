@@ -41,7 +41,7 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         return hunks;
     }
 
-    /// <summary>Returns the same change for another version of its file; null if that differs at the changed lines.</summary>
+    /// <summary>Returns the same change for another version of its file; null if it cannot be made there.</summary>
     /// <param name="change">The change.</param>
     /// <param name="text">The other version; null if the file does not exist there.</param>
     public static FileChange? Rebase(FileChange change, string? text)
@@ -57,23 +57,18 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         }
 
         var (own, others) = (FromChange(change), FromChange(change with { After = text }));
-        if (own.Exists(hunk => others.Exists(hunk.ConflictsWith)))
+        var after = own.Exists(hunk => others.Exists(hunk.ConflictsWith))
+            ? FileChange.Create(change.Path, text, change.Redo ?? (_ => null))?.After
+            : Apply(own, text, others);
+        if (after is null)
         {
             return null;
-        }
-
-        var lines = SplitLines(text).ToList();
-        foreach (var hunk in Enumerable.Reverse(own))
-        {
-            var shift = others.Where(other => other.Line < hunk.Line).Sum(other => other.Added.Length - other.Removed.Length);
-            lines.RemoveRange(hunk.Line - 1 + shift, hunk.Removed.Length);
-            lines.InsertRange(hunk.Line - 1 + shift, hunk.Added);
         }
 
         return change with
         {
             Before = text,
-            After = string.Concat(lines),
+            After = after,
             SecretLines = change.SecretLines.Union(
                 others.Where(other => other.ChangesSecretLine(change)).SelectMany(other => other.Added, (_, line) => line.Trim())
             ),
@@ -122,6 +117,20 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
     internal bool CanShowReplacement(FileChange change) =>
         (FindChangedValue() is not null || !ChangesSecretLine(change))
         && !SplitLines(ToReplacement().Text).Any(line => MayHoldSecret(change, line));
+
+    /// <summary>Applies hunks to a text that other hunks have already changed.</summary>
+    private static string Apply(List<TextHunk> hunks, string text, List<TextHunk> applied)
+    {
+        var lines = SplitLines(text).ToList();
+        foreach (var hunk in Enumerable.Reverse(hunks))
+        {
+            var shift = applied.Where(other => other.Line < hunk.Line).Sum(other => other.Added.Length - other.Removed.Length);
+            lines.RemoveRange(hunk.Line - 1 + shift, hunk.Removed.Length);
+            lines.InsertRange(hunk.Line - 1 + shift, hunk.Added);
+        }
+
+        return string.Concat(lines);
+    }
 
     /// <summary>Returns both texts, and the numbers of characters that they share at their start and at their end.</summary>
     private (string Before, string After, int Start, int CommonEnd) Compare()

@@ -63,6 +63,7 @@ internal sealed class TerraformSources
         var module = _modulesByFolder.GetValueOrDefault(folder)
             ?? _installedModulesByFolder.GetOrAdd(folder, ParseInstalledModule);
         module?.Errors.ForEach(error => evaluation.AddGap(error.Position, error.Message, GapKind.Error));
+        evaluation.ModulePaths.UnionWith(module?.Paths ?? []);
         return module?.Body;
     }
 
@@ -342,7 +343,7 @@ internal sealed class TerraformSources
     private ParsedModule Parse(IEnumerable<ManifestFile> files)
     {
         var mainFile = files.FirstOrDefault(f => f.Name == "main.tf") ?? files.First();
-        var module = new ParsedModule(mainFile.Path, new("", [], null), []);
+        var module = new ParsedModule(mainFile.Path, new("", [], null), []) { Paths = [.. files.Select(file => file.Path)] };
         var filesInMergeOrder = files.Where(f => !IsReplacedByOpenTofuFile(f)).OrderBy(IsOverrideFile);
         foreach (var file in filesInMergeOrder)
         {
@@ -609,5 +610,8 @@ internal sealed class TerraformSources
         return body.Attributes.Select(a => (a.Key, a.Value));
     }
 
-    private sealed record ParsedModule(string Path, HclBlock Body, List<EvaluationException> Errors);
+    private sealed record ParsedModule(string Path, HclBlock Body, List<EvaluationException> Errors)
+    {
+        public string[] Paths { get; init; } = [];
+    }
 }

@@ -221,6 +221,24 @@ public sealed class SharedScanTests
         Assert.Equal((3, 1), (fixes.Count(fix => fix.Status == FixStatus.Blocked), scanCount));
     }
 
+    [Theory]
+    [InlineData("chart")]
+    [InlineData("overlays")]
+    [InlineData("roots")]
+    public async Task Objects_that_share_a_template_or_a_name_need_no_more_scans_if_they_are_more(string shape)
+    {
+        using FixFolder few = CreateRepeatedObjects(shape, 2),
+            many = CreateRepeatedObjects(shape, 5);
+
+        await CompareWithFixesAloneAsync(few);
+        var (_, scansForFew) = await CreatePlanAsync(few);
+        var (plan, scansForMany) = await CreatePlanAsync(many);
+
+        Assert.Equal(scansForFew, scansForMany);
+        Assert.Single(plan.GetFixes(FixStatus.Fixable).Select(fix => fix.Summary).Distinct());
+        Assert.Empty(plan.GetFixes(FixStatus.Blocked));
+    }
+
     [Fact]
     public async Task A_refused_edit_is_not_scanned_again_after_fixes_in_other_files()
     {
@@ -261,6 +279,50 @@ public sealed class SharedScanTests
         string other,
         string? expected
     ) => Assert.Equal(expected, Spof.Reporting.TextHunk.Rebase(new("file", "a\nb\nc\nd\n", edited), other)?.After);
+
+    private static FixFolder CreateRepeatedObjects(string shape, int count)
+    {
+        var workload = $"{Deployment}---\n{FixFolder.Service}";
+        var indexes = Enumerable.Range(0, count);
+        var template = workload.Replace("web", "{{ $name }}").Replace("replicas: 1", "replicas: {{ $service.replicas }}");
+        const string Module = """
+            variable "name" {}
+            variable "standby" {}
+            resource "aws_db_instance" "db" {
+              identifier = var.name
+              engine     = "postgres"
+              multi_az   = var.standby
+            }
+            """;
+        return shape switch
+        {
+            "chart" => new(
+                ("chart/Chart.yaml", "apiVersion: v2\nname: all\nversion: 1.0.0\n"),
+                ("chart/values.yaml", "services:\n" + string.Concat(indexes.Select(i => $"  s{i}:\n    replicas: 1\n"))),
+                (
+                    "chart/templates/all.yaml",
+                    "{{- range $name, $service := .Values.services }}\n---\n" + template + "{{- end }}\n"
+                )
+            ),
+            "overlays" => new([
+                ("base/kustomization.yaml", "resources: [web.yaml, shop.yaml]\n"),
+                ("base/web.yaml", workload),
+                ("base/shop.yaml", workload.Replace("web", "shop")),
+                .. indexes.Select(i =>
+                    ($"overlays/customer{i}/kustomization.yaml", $"namespace: customer{i}\nresources:\n- ../../base\n")
+                ),
+            ]),
+            _ => new([
+                ("modules/db/main.tf", Module),
+                .. indexes.Select(i =>
+                    (
+                        $"prod/team{i}/main.tf",
+                        $"module \"db\" {{\n  source = \"../../modules/db\"\n  name = \"db{i}\"\n  standby = false\n}}\n"
+                    )
+                ),
+            ]),
+        };
+    }
 
     private static string CreateClient(string name, string host) =>
         $"namespace {name};\npublic static class {name}Client\n{{\n    private static readonly HttpClient Http = new HttpClient();\n    public static Task<string> GetAsync() => Http.GetStringAsync(\"https://{host}/v1\");\n}}\n";
