@@ -238,7 +238,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
         );
 
         Assert.Equal(1, code);
-        Assert.StartsWith("gate: 1 new error", error, StringComparison.Ordinal);
+        Assert.Contains("\ngate: 1 new error", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -441,7 +441,8 @@ public sealed partial class PipelineTests : IAsyncLifetime
         var job = Read("templates/gitlab/spof.yml")["spof"]!;
         var (code, _, error) = await RunGitLabJobAsync();
 
-        Assert.Equal((1, "gate: 1 new error (fail-on error); 1 open question\n"), (code, error));
+        Assert.Equal(1, code);
+        Assert.Matches(@"^Wrote .*\ngate: 1 new error \(fail-on error\); 1 open question\n$", error);
         Assert.All(
             job["artifacts"]!["reports"]!.Entries.Select(report => report.Value).Concat(job["artifacts"]!["paths"]!.Items),
             file => Assert.True(File.Exists(_shop.GetPath(file.Text!)))

@@ -90,7 +90,7 @@ public sealed partial class SuggestedSettingTests
     /// <summary>Returns the keys that are valid neither at the top of their file nor below another key of the message.</summary>
     private static IEnumerable<string> FindUnknownKeys(string message)
     {
-        var file = ReadersByFile.Keys.FirstOrDefault(name => Regex.IsMatch(message, $@"(?<![\w-]/){Regex.Escape(name)}"));
+        var file = ReadersByFile.Keys.FirstOrDefault(name => Regex.IsMatch(message, $@"(?<![\w-]/|-){Regex.Escape(name)}"));
         var keys = Find(file is null ? SettingPath : Key, message);
         var read = ReadersByFile[file ?? "spof.yml"];
         return keys.Where(key => !IsKey(key, read) && !keys.Any(parent => parent != key && IsKey($"{parent}.{key}", read)));
