@@ -122,7 +122,8 @@ public sealed class ProofVerdict
         var untested = outageClaims.GroupBy(claim => claim.Dependency).Where(HasOnlyUntestedRoutes).Select(claims => claims.Key);
         if (untested.ToList() is [_, ..] names)
         {
-            return $"No route that calls {Phrases.FormatList(names)} was tested. Write a request for one, or set the server to 'none'.";
+            return $"No route that calls {Phrases.FormatList(names)} was tested. "
+                + "Write a request for one, or set it to 'none' under 'servers' in .spof/prove.yml.";
         }
 
         if (result.InstanceRuns.FirstOrDefault(run => run is { ComparedRoutes: 0, Writes: 0, UntriedRoutes: > 0 }) is { } idle)
@@ -167,7 +168,10 @@ public sealed class ProofVerdict
             Describe("outages of", dependencies.Select(claim => claim.Dependency)),
             Describe("a second instance and a restart of", programs.Select(run => run.Program)),
         ];
-        return string.Join("; ", tests.OfType<string>());
+        var untriedCount = programs.Sum(run => run.UntriedRoutes);
+        var limit =
+            untriedCount == 0 ? "" : $", except for {Phrases.FormatCount(untriedCount, "untried route", "untried routes")}";
+        return string.Join("; ", tests.OfType<string>()) + limit;
 
         static string? Describe(string test, IEnumerable<string> names) =>
             names.Distinct().ToArray() is [_, ..] tested ? $"{test} {Phrases.FormatAll(tested, maxShown: 3)}" : null;

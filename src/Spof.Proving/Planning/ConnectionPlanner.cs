@@ -125,7 +125,7 @@ internal sealed class ConnectionPlanner(PlannedProgram program, ProofSettings se
             var name = dependency.IsIssuer ? RelayPlaceholder.Issuer : dependency.Name;
             dependency.UntestableReason ??= _factory.MissingKeys.GetValueOrDefault(dependency) switch
             {
-                _ when settings.IsTurnedOff(dependency.Name) => $"{ProofSettings.FileName} has no server for {dependency.Name}",
+                _ when settings.IsTurnedOff(dependency.Name) => $"{ProofSettings.FileName} sets {dependency.Name} to 'none'",
                 { } key => $"'{key}' has no local address; set it under 'settings' in {ProofSettings.FileName}",
                 _ =>
                     $"no setting of {program.Name} is known to hold its address; write {{{{{name}}}}} in one in {ProofSettings.FileName}",

@@ -109,16 +109,17 @@ internal sealed class DependencyTable
 
     /// <summary>Most calls that cannot be followed lead to the database.</summary>
     private bool IsLikelyMainDatabase(FailureModeRow row) =>
-        row is { Kind: ComponentKind.Database, Loss.Possible: not null, HasNoKnownCaller: false } && !_hasProvenDatabase;
+        row is { Kind: ComponentKind.Database, Loss.Possible: not null } && !_hasProvenDatabase;
+
+    /// <summary>A server without a known caller may be unused. That is unlikely for the only database.</summary>
+    private bool MayBeUnused(FailureModeRow row) =>
+        row is { HasNoKnownCaller: true, Loss.IsProven: false }
+        && (row.Kind != ComponentKind.Database || _assessment.FailureModes.Rows.Count(other => other.Kind == row.Kind) > 1);
 
     /// <summary>Leaves out failure domains, and the programs that users call, unless only this table would say that their count is unknown.</summary>
     private bool IsDependency(FailureModeRow row)
     {
-        if (
-            row.NodeId is { } id && new NodeId(id).IsFailureDomain
-            || row.Loss.Kind == LossKind.State
-            || row.HasNoKnownCaller && !row.Loss.IsProven
-        )
+        if (row.NodeId is { } id && new NodeId(id).IsFailureDomain || row.Loss.Kind == LossKind.State || MayBeUnused(row))
         {
             return false;
         }

@@ -23,6 +23,19 @@ public sealed class DependencyTableTests
         Assert.Equal(["PostgreSQL (Main)|GET /orders|unknown"], await GetRowsAsync(system));
     }
 
+    [Theory]
+    [InlineData("", "PostgreSQL (Bot)|no known caller|unknown")]
+    [InlineData(Query, "PostgreSQL (Main)|GET /orders|unknown")]
+    public async Task A_database_without_a_known_caller_has_a_row_only_if_it_is_the_only_one(string query, string row)
+    {
+        const string Registration = """
+            builder.Services.AddSingleton(Npgsql.NpgsqlDataSource.Create(builder.Configuration.GetConnectionString("Bot")));
+            """;
+        var system = new SmallSystem().AddProgram("desk", Registration, query + FormatPlainRoutes(1), "", "Npgsql");
+
+        Assert.Equal([row], await GetRowsAsync(system));
+    }
+
     [Fact]
     public async Task The_greatest_loss_comes_first_and_at_most_six_rows_are_shown()
     {

@@ -42,6 +42,16 @@ public sealed class ProofVerdictTests
         });
 
     [Theory]
+    [InlineData(0, "Passed: a second instance and a restart of shop.")]
+    [InlineData(38, "Passed: a second instance and a restart of shop, except for 38 untried routes.")]
+    public void A_pass_says_how_many_routes_it_does_not_cover(int untriedRoutes, string summary)
+    {
+        var result = new ProofResult([], [], []) { InstanceRuns = [new("shop", "shop", 3, 0, untriedRoutes)] };
+
+        Assert.Equal(summary, new ProofVerdict(result).Summarize());
+    }
+
+    [Theory]
     [InlineData(OutcomeKind.Succeeded, ProofStatus.Passed)]
     [InlineData(OutcomeKind.Failed, ProofStatus.Failed)]
     [InlineData(OutcomeKind.NoResponse, ProofStatus.Failed)]
