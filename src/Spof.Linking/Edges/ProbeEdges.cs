@@ -39,13 +39,17 @@ internal static class ProbeEdges
             from endpoint in FindProbedEndpoints(probe, program)
             from call in endpoint.Unknowns
             where call is { IsInMissingPackage: true, What: UnknownFact.PackageCallSubject }
-            select new UnknownFact(probe.IsLiveness ? "liveness probe" : "readiness probe", call.Reason, probe.At.At);
+            select new UnknownFact(DescribeKind(probe), call.Reason, probe.At.At);
+        var unknownPaths =
+            from probe in container.Probes
+            where MayMissEndpoint(probe, program)
+            select new UnknownFact(DescribeKind(probe), DescribeMissingEndpoint(probe), probe.At.At);
         var current = graph.FindComponent(component.Id)!;
         graph.ReplaceComponent(
             current with
             {
                 LivenessPath = container.Probes.FirstOrDefault(probe => probe.IsLiveness)?.Path ?? current.LivenessPath,
-                UnreadProbeChecks = [.. unreadChecks],
+                ProbeUnknowns = [.. unreadChecks, .. unknownPaths],
             }
         );
 
@@ -56,7 +60,7 @@ internal static class ProbeEdges
             graph.AddUnknown(
                 new(
                     $"the checks behind the probe of '{component.Name}'",
-                    $"no endpoint {unmatchedProbe.Path} was found in its code",
+                    DescribeMissingEndpoint(unmatchedProbe),
                     unmatchedProbe.At.At
                 )
             );
@@ -123,6 +127,16 @@ internal static class ProbeEdges
             };
         }
     }
+
+    private static string DescribeKind(ProbeDeclaration probe) => probe.IsLiveness ? "liveness probe" : "readiness probe";
+
+    private static string DescribeMissingEndpoint(ProbeDeclaration probe) => $"no endpoint {probe.Path} was found in its code";
+
+    /// <summary>Returns true if a program has a health endpoint, but nothing in its code is known to answer the probe.</summary>
+    private static bool MayMissEndpoint(ProbeDeclaration probe, CodeProject program) =>
+        program.WebServer is { ExtraEndpoints: not ExtraEndpoints.All } server
+        && program.Entries.Any(entry => entry.Kind == EntryKind.Health)
+        && !program.Entries.Any(entry => ProbePathMatcher.MayAnswer(entry, probe.Path, server));
 
     /// <summary>
     /// Returns the endpoints that a probe calls. Tries, in order: an endpoint with exactly the probe's path; the health endpoint

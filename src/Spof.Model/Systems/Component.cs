@@ -222,9 +222,9 @@ public sealed record Component
     [JsonIgnore]
     public string? LivenessPath { get; init; }
 
-    /// <summary>The checks behind its probes that are in missing packages; null without a program, or in a result read from a file.</summary>
+    /// <summary>The paths and checks of its probes that were not found or read; null without a program, or in a result read from a file.</summary>
     [JsonIgnore]
-    public ImmutableArray<UnknownFact>? UnreadProbeChecks { get; init; }
+    public ImmutableArray<UnknownFact>? ProbeUnknowns { get; init; }
 
     /// <summary>Returns how its redundancy was established, if it is known.</summary>
     public PremiseBasis GetInstanceBasis() => IsRedundancyStated ? PremiseBasis.Confirmed : Evidence.Take(1).GetBasis();

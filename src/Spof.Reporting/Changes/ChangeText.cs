@@ -140,7 +140,7 @@ internal static class ChangeText
             yield return $"It hides {Phrases.FormatCount(hidden.Length - MaxHiddenFindingsShown, "more finding", "more findings")}.";
         }
 
-        if (assessment.Changes is { KnownBefore: { } before } changes)
+        if (assessment.Changes is { KnownBefore: { } before } changes && DisplayText.FormatCoverage(before) != currentCoverage)
         {
             var caveat = changes.NotableChanges.Any(c => c.Kind == FindingChangeKind.Gone)
                 ? ", so a resolved finding may only be hidden"

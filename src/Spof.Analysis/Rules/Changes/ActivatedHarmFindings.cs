@@ -3,9 +3,10 @@ using Spof.Shared;
 
 namespace Spof.Analysis.Changes;
 
-/// <summary>Finds the changes to a component that break requests or lose data, although no ordinary finding is new.</summary>
+/// <summary>Finds the changes to a component that break requests or lose data, although no ordinary warning is new.</summary>
 /// <param name="diff">The result and its baseline.</param>
-internal sealed class ActivatedHarmFindings(SystemDiff diff)
+/// <param name="changes">The changes in the ordinary findings.</param>
+internal sealed class ActivatedHarmFindings(SystemDiff diff, IReadOnlyCollection<FindingChange> changes)
 {
     private readonly ScaleOutObstacles _state = new(diff.System);
 
@@ -19,6 +20,7 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
             FindSecondInstance(earlier, current),
             FindLostVolume(earlier, current),
             FindLostRestart(earlier, current),
+            FindLostRollingUpdate(current),
         }
         where finding is not null
         select finding with
@@ -66,6 +68,22 @@ internal sealed class ActivatedHarmFindings(SystemDiff diff)
         {
             FingerprintDiscriminator = cause,
         };
+
+    /// <summary>For one instance, SPOF7007 is a note beside the finding about that instance, which the change did not add.</summary>
+    private ChangeFinding? FindLostRollingUpdate(ComponentState current) =>
+        current.Facts.Instances == 1
+        && changes.Any(change =>
+            change is { Kind: FindingChangeKind.New, Now: { RuleId: RuleIds.AllAtOnceRollout, Level: FindingLevel.Note } note }
+            && note.NodeId == current.Facts.Id
+        )
+            ? Create(
+                RuleIds.ChangeRemovesRedundancy,
+                current,
+                "update",
+                "now stops before its new version starts, so each deployment is an outage",
+                "Restore the rolling update, or accept the risk."
+            )
+            : null;
 
     /// <summary>A baseline that does not record the largest count shows only a raised minimum.</summary>
     private ChangeFinding? FindSecondInstance(BaselineComponent earlier, ComponentState current)

@@ -32,7 +32,7 @@ internal static class ChangeFindings
             var nodeIdsWithOutage = found.Select(f => f.NodeId).ToHashSet(StringComparer.Ordinal);
             var unknowns = new NewUnknownFindings(diff, outages).FindAll(changes, hasOutage: found.Count > 0);
             var lostRedundancy = new RedundancyFindings(diff, changes).FindAll();
-            var harms = new ActivatedHarmFindings(diff).FindAll();
+            var harms = new ActivatedHarmFindings(diff, changes).FindAll();
             found.AddRange(unknowns.Concat(lostRedundancy).Concat(harms).Where(f => !nodeIdsWithOutage.Contains(f.NodeId)));
         }
 

@@ -14,7 +14,7 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
             .. FindUnknownRedundancy(),
             .. diff.Components.SelectMany(FindMissingObjects),
             .. diff.Components.Select(FindUnmatchedProject).OfType<ChangeFinding>(),
-            .. FindUnreadProbeChecks(),
+            .. FindUnknownProbes(),
             .. FindNewUnresolvedAddresses(),
             .. FindRemovalsWithUnresolvedCallers(),
             .. FindPartlyStoppedComponents(),
@@ -174,23 +174,24 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         }
     }
 
-    /// <summary>Reports a probe that now runs a check of a missing package, because a restore might show a harmful one.</summary>
-    private IEnumerable<ChangeFinding> FindUnreadProbeChecks() =>
+    /// <summary>Reports a probe that now has an unknown path or check, unless it is known to fail.</summary>
+    private IEnumerable<ChangeFinding> FindUnknownProbes() =>
         from target in diff.Baseline.Source?.System.AnalyzedTargets ?? []
         from earlier in target.Components
-        where earlier.UnreadProbeChecks is not null
+        where earlier.ProbeUnknowns is not null
         join current in diff.Components on (target.Id, earlier.Id) equals (current.Facts.TargetId, current.Facts.Id)
-        let known = earlier.UnreadProbeChecks!.Value.Select(check => (check.What, check.Reason))
-        from check in (current.Component.UnreadProbeChecks ?? []).ExceptBy(known, check => (check.What, check.Reason)).Take(1)
+        where current.Component.Defects?.Any(defect => defect.StopsAllInstances()) != true
+        let known = earlier.ProbeUnknowns!.Value.Select(unknown => (unknown.What, unknown.Reason))
+        from added in (current.Component.ProbeUnknowns ?? []).ExceptBy(known, unknown => (unknown.What, unknown.Reason)).Take(1)
         select ChangeFinding.Create(
             RuleIds.ChangeAddsUnknown,
             current,
-            $"The {check.What} of '{current.Facts.Name}' may now depend on another server: {check.Reason}.",
-            "Restore the packages, and scan again.",
-            [ChangeFinding.CreateEvidence(check.At!)]
+            $"The {added.What} of '{current.Facts.Name}' may now fail on all instances: {added.Reason}.",
+            "Check what the probe calls, or restore the packages and scan again.",
+            [ChangeFinding.CreateEvidence(added.At!)]
         ) with
         {
-            FingerprintDiscriminator = check.What,
+            FingerprintDiscriminator = added.What,
         };
 
     private ChangeFinding? FindUnmatchedProject(ComponentState current)

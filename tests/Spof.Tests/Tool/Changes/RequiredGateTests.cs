@@ -107,6 +107,42 @@ public sealed class RequiredGateTests : IDisposable
     }
 
     [Theory]
+    [InlineData("app.UseVendorTools();", "/other", 4)]
+    [InlineData("app.UseVendorTools();", "/ready", 0)]
+    [InlineData("app.UseVendorTools(); app.MapFallback(() => 1);", "/other", 0)]
+    [InlineData("", "/healthz", 1)]
+    public async Task A_probe_that_leaves_its_endpoint_passes_only_if_its_new_path_is_answered(
+        string pipeline,
+        string path,
+        int exitCode
+    )
+    {
+        var routes = pipeline + """app.MapHealthChecks("/alive"); app.MapHealthChecks("/ready");""" + Route;
+        await CommitAsync(
+            new SmallSystem()
+                .AddProgram("desk", "builder.Services.AddHealthChecks();", routes, "", "Vendor.Tools@1.0.0")
+                .Deploy("desk", 2, "livenessProbe: { httpGet: { path: /alive, port: 8080 } }")
+        );
+
+        Replace("k8s/desk.yaml", "/alive", path);
+
+        var screen = await AssertGateAsync(exitCode);
+        Assert.Equal(exitCode == 4, screen.Contains("SPOF7071", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Recreate", 1)]
+    [InlineData("RollingUpdate", 0)]
+    public async Task A_single_instance_must_keep_its_rolling_update(string strategy, int exitCode)
+    {
+        await CommitAsync(new SmallSystem().AddProgram("desk", "", Route).Deploy("desk", 1));
+
+        Replace("k8s/desk.yaml", "replicas: 1", $"replicas: 1\n  strategy: {{ type: {strategy} }}");
+
+        await AssertGateAsync(exitCode);
+    }
+
+    [Theory]
     [InlineData("", 1)]
     [InlineData(", failureStatus: Microsoft.Extensions.Diagnostics.HealthChecks.HealthStatus.Degraded", 0)]
     public async Task A_readiness_check_of_the_identity_provider_fails_although_routes_use_it(string options, int exitCode)
