@@ -103,6 +103,9 @@ internal static class MinimalApiEntryPoints
             { Name: "Run" or "MapFallback", Arguments.Length: 1 } => [(AnyPath, Condition.True)],
             { Name: "MapWhen" } => [(RouteNames.Join(GetBranchPrefix(mapping, graph), AnyPath), Condition.True)],
             { Name: "Map", Callback: null } or { Arguments.Length: < 2 } => [],
+
+            // A lambda is no route pattern, so this is a namesake in a missing package, such as an object mapper.
+            _ when mapping[0] is Function => [],
             _ when TextIntrinsics.FoldDefaultsIntoSettings(mapping[0]) is Union paths
                     && paths.Alternatives.All(option => option.Value.AsString is not null) => paths.Alternatives.Select(option =>
                 (option.Value.AsString!, option.Condition)

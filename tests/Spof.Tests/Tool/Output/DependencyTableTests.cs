@@ -50,6 +50,18 @@ public sealed class DependencyTableTests
         Assert.Contains("2 more: 'spof routes", (await system.ScanAsync()).GetScreen(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_configuration_of_an_object_mapper_in_a_missing_package_adds_no_route()
+    {
+        const string Setup = "TypeAdapterConfig<Uri, Uri>.NewConfig().Map(copy => copy.Host, source => source.Host);";
+        var routes = string.Concat(Enumerable.Range(1, 3).Select(number => FormatCall($"rate{number}", "api.rates.io")));
+        var system = new SmallSystem()
+            .AddProgram("desk", Setup, routes + """app.Map("/plain", () => 1);""", "", "Mapster@7.4.0")
+            .Deploy("desk", 2);
+
+        Assert.Equal(["api.rates.io|3 of 4 routes|third party"], await GetRowsAsync(system));
+    }
+
     [Theory]
     [InlineData("api.rates.io", true)]
     [InlineData("example.com", false)]
