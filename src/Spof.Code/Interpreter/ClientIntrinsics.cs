@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Operations;
+using Spof.Code.EntryPoints;
 using Spof.Libraries;
 using SpofAnalyzers.Code;
 using SpofAnalyzers.Interpreter;
@@ -212,7 +213,13 @@ internal sealed class ClientIntrinsics : IIntrinsic
             : mentionedTypes.FirstOrDefault(type => type.IsSource && table.FindByType(type) is { IsDbContext: true });
         if (owner is not null)
         {
-            table.AddAlias(shared.Types, owner);
+            // A package may create the connection, and the server is needed all the same.
+            var server = table.Models.Libraries.First(library => library.SharedConnections.Contains(shared)).Server;
+            var fallback =
+                shared.Service is null || server is null
+                    ? null
+                    : InferredDependencies.Connect(server, call.Syntax, table, () => null);
+            table.AddAlias(shared.Types, owner, fallback);
         }
     }
 

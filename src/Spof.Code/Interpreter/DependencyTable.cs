@@ -20,7 +20,7 @@ internal sealed class DependencyTable
     private readonly ILookup<(SyntaxTree?, int), (RemoteDependency Dependency, int End)> _byCall;
     private readonly HashSet<SyntaxTree?> _filesWithCalls;
     private readonly ILookup<string, RemoteDependency> _byType;
-    private readonly Dictionary<string, ClosedType> _aliases = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (ClosedType Target, ClientConnection? Fallback)> _aliases = new(StringComparer.Ordinal);
     private readonly Dictionary<(ClosedType, Value?), ClientConnection?> _typeConnections = [];
     private readonly Dictionary<string, RemoteDependency> _added = new(StringComparer.Ordinal);
     private readonly Dictionary<ClientConnection, IReadOnlyList<DependencyTarget>> _targets = [];
@@ -138,11 +138,14 @@ internal sealed class DependencyTable
     /// Records that the named library types call the same server as the target type. For example, <c>UserManager</c> calls the
     /// database of its <c>DbContext</c>.
     /// </summary>
-    public void AddAlias(IEnumerable<string> typeNames, ClosedType target)
+    /// <param name="typeNames">The simple names of the library types.</param>
+    /// <param name="target">The type that has the connection.</param>
+    /// <param name="fallback">The connection if the code creates no client of the target type, or null.</param>
+    public void AddAlias(IEnumerable<string> typeNames, ClosedType target, ClientConnection? fallback)
     {
         foreach (var name in typeNames)
         {
-            _aliases[name] = target;
+            _aliases[name] = (target, fallback);
         }
 
         _typeConnections.Clear();
@@ -328,9 +331,9 @@ internal sealed class DependencyTable
         // A client type keeps its own server, even if it extends an alias. For example, IBus bypasses the outbox of IPublishEndpoint.
         var aliasCandidates = !type.IsSource && _byType.Contains(type.Name) ? [type] : related;
         var aliased = aliasCandidates.FirstOrDefault(supertype => !supertype.IsSource && _aliases.ContainsKey(supertype.Name));
-        if (aliased is not null && _aliases[aliased.Name] != type)
+        if (aliased is not null && _aliases[aliased.Name] is var (target, fallback) && target != type)
         {
-            return FindByType(_aliases[aliased.Name]);
+            return FindByType(target) ?? fallback;
         }
 
         var isDbContext = type.FindLibraryType("DbContext") is not null;

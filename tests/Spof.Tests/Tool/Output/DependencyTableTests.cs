@@ -62,6 +62,20 @@ public sealed class DependencyTableTests
         Assert.Equal(["api.rates.io|3 of 4 routes|third party"], await GetRowsAsync(system));
     }
 
+    [Fact]
+    public async Task A_cache_whose_connection_a_missing_package_creates_is_still_needed()
+    {
+        const string Setup =
+            "builder.Services.AddStackExchangeRedisCache(o => o.ConnectionMultiplexerFactory = () => Vendor.Pool.GetAsync());";
+        const string Route = """
+            app.MapGet("/cart", (Microsoft.Extensions.Caching.Distributed.IDistributedCache cache) => cache.GetAsync("cart"));
+            """;
+        string[] packages = ["Microsoft.Extensions.Caching.StackExchangeRedis", "Vendor.Pool@1.0.0"];
+        var system = new SmallSystem().AddProgram("desk", Setup, Route + FormatPlainRoutes(1), "", packages);
+
+        Assert.Equal(["Redis|GET /cart|unknown"], await GetRowsAsync(system));
+    }
+
     [Theory]
     [InlineData("api.rates.io", true)]
     [InlineData("example.com", false)]
