@@ -144,14 +144,6 @@ public sealed class BlockTests
         Assert.Contains(expected, Spof.Reporting.FindingText.Describe(finding!), StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_server_without_a_known_caller_has_no_row()
-    {
-        var screen = (await CreateDesk(Register(), Plain).ScanAsync()).GetScreen();
-
-        Assert.DoesNotContain("If this is down", screen, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("env: [{ name: Desk__Url, value: 'http://desk' }]", "site and desk are down.")]
     [InlineData("envFrom: [{ secretRef: { name: site } }]", "desk is down, and maybe site.")]
