@@ -174,13 +174,13 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         }
     }
 
-    /// <summary>Reports a probe that now has an unknown path or check, unless it is known to fail.</summary>
+    /// <summary>Reports a probe that now has an unknown path or check, unless the change is known to break it.</summary>
     private IEnumerable<ChangeFinding> FindUnknownProbes() =>
         from target in diff.Baseline.Source?.System.AnalyzedTargets ?? []
         from earlier in target.Components
         where earlier.ProbeUnknowns is not null
         join current in diff.Components on (target.Id, earlier.Id) equals (current.Facts.TargetId, current.Facts.Id)
-        where current.Component.Defects?.Any(defect => defect.StopsAllInstances()) != true
+        where IsStopped(earlier) || !IsStopped(current.Component)
         let known = earlier.ProbeUnknowns!.Value.Select(unknown => (unknown.What, unknown.Reason))
         from added in (current.Component.ProbeUnknowns ?? []).ExceptBy(known, unknown => (unknown.What, unknown.Reason)).Take(1)
         select ChangeFinding.Create(
@@ -193,6 +193,8 @@ internal sealed class NewUnknownFindings(SystemDiff diff, OutageFindings outages
         {
             FingerprintDiscriminator = added.What,
         };
+
+    private static bool IsStopped(Component component) => component.Defects?.Any(defect => defect.StopsAllInstances()) == true;
 
     private ChangeFinding? FindUnmatchedProject(ComponentState current)
     {

@@ -130,6 +130,23 @@ public sealed class RequiredGateTests : IDisposable
         Assert.Equal(exitCode == 4, screen.Contains("SPOF7071", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task An_old_fault_of_one_probe_does_not_hide_the_unknown_check_of_another()
+    {
+        const string Probes =
+            "livenessProbe: { httpGet: { path: /alive, port: 8080 } }, readinessProbe: { httpGet: { path: /alive, port: typo } }";
+        const string Routes = """app.MapHealthChecks("/alive");""" + Route;
+        await CommitAsync(
+            new SmallSystem()
+                .AddProgram("desk", "builder.Services.AddHealthChecks();", Routes, "", "Vendor.HealthChecks@1.0.0")
+                .Deploy("desk", 2, Probes)
+        );
+
+        Replace("desk/Program.cs", "AddHealthChecks()", "AddHealthChecks().AddVendorCheck(\"vendor\")");
+
+        await AssertGateAsync(4);
+    }
+
     [Theory]
     [InlineData("Recreate", 1)]
     [InlineData("RollingUpdate", 0)]
