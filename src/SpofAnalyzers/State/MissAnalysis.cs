@@ -8,11 +8,8 @@ internal sealed class MissAnalysis(
     CancellationToken cancellationToken
 )
 {
-    private readonly List<IOperation> _directReads =
-    [
-        .. memory.Reads.Where(read => read.Kind == ContainerOperation.None).Select(read => read.Site),
-    ];
-    private List<IOperation>? _indirectReads;
+    private readonly ILookup<SyntaxTree, IOperation> _directReadsByFile = GroupByFile(GetDirectReads(memory));
+    private ILookup<SyntaxTree, IOperation>? _indirectReadsByFile;
 
     /// <summary>Returns true if the function reads the memory before a write, directly or through a wrapper.</summary>
     public bool FollowsRead(IOperation write) => FindReadsBeside(write).Any(read => IsBefore(read, write));
@@ -52,7 +49,7 @@ internal sealed class MissAnalysis(
 
     /// <summary>Returns true if the function ends on a miss, so that the write can only change an entry that exists.</summary>
     public bool FollowsExitOnMiss(IOperation write) =>
-        _directReads
+        _directReadsByFile[write.Syntax.SyntaxTree]
             .Select(FindMissBranch)
             .Any(miss =>
                 miss is not null
@@ -178,19 +175,29 @@ internal sealed class MissAnalysis(
             .Where(other => other != value);
     }
 
+    private static IEnumerable<IOperation> GetDirectReads(LongLivedMemory memory) =>
+        memory.Reads.Where(read => read.Kind == ContainerOperation.None).Select(read => read.Site);
+
+    private static ILookup<SyntaxTree, IOperation> GroupByFile(IEnumerable<IOperation> reads) =>
+        reads.ToLookup(read => read.Syntax.SyntaxTree);
+
     private List<IOperation> FindReadsBeside(IOperation write)
     {
         var function = write.GetEnclosingFunction().Syntax;
-        var reads = _directReads.FindAll(IsBeside);
-        return reads.Count > 0 ? reads : (_indirectReads ??= FindIndirectReads()).FindAll(IsBeside);
+        var reads = FindBeside(_directReadsByFile);
+        return reads.Count > 0 ? reads : FindBeside(_indirectReadsByFile ??= GroupByFile(FindIndirectReads()));
 
-        bool IsBeside(IOperation read) => read != write && read.Parent is not ILockOperation && function.Contains(read.Syntax);
+        List<IOperation> FindBeside(ILookup<SyntaxTree, IOperation> readsByFile) =>
+            [
+                .. readsByFile[function.SyntaxTree]
+                    .Where(read => read != write && read.Parent is not ILockOperation && function.Contains(read.Syntax)),
+            ];
     }
 
     /// <summary>Returns the calls of the methods that wrap a read, and of those that only forward such a call.</summary>
     private List<IOperation> FindIndirectReads()
     {
-        var calls = _directReads.SelectMany(FindCallers).Distinct().ToList();
+        var calls = GetDirectReads(memory).SelectMany(FindCallers).Distinct().ToList();
         var outerCalls = FlowSearch.CreateAcrossMethods(calls, call => IsResult(call) ? FindCallers(call) : []);
         return [.. calls.Union(outerCalls.GetNodes())];
 

@@ -1,16 +1,18 @@
 namespace SpofAnalyzers.State;
 
 /// <summary>Recognizes memory that only repeats what a server knows, such as "this index exists".</summary>
-internal static class SetupMarks
+internal sealed class SetupMarks(LongLivedMemory memory, FactContext context)
 {
+    private readonly List<IOperation> _pureReads =
+    [
+        .. memory.Reads.Select(read => read.Site).Except(memory.Writes.Select(write => write.Site)),
+    ];
+
     /// <summary>Returns true if a write only lets its function skip calls that it could repeat without harm.</summary>
-    public static bool IsMark(IOperation write, LongLivedMemory memory, FactContext context)
+    public bool IsMark(IOperation write)
     {
         var function = write.GetEnclosingFunction();
-        var guards = memory
-            .Reads.Where(read => memory.Writes.All(other => other.Site != read.Site))
-            .Select(read => FindGuard(read.Site, write, function))
-            .ToList();
+        var guards = _pureReads.Select(read => FindGuard(read, write, function));
         var guardsItself = write
             .GetAncestors()
             .OfType<IConditionalOperation>()
@@ -28,11 +30,7 @@ internal static class SetupMarks
             ?? function;
         var calls = Callees
             .GetCalls(function)
-            .Where(call =>
-                call.Syntax.SpanStart >= start
-                && call.Syntax.Span.End <= path.Syntax.Span.End
-                && MayHaveEffect(call, memory, context)
-            )
+            .Where(call => call.Syntax.SpanStart >= start && call.Syntax.Span.End <= path.Syntax.Span.End && MayHaveEffect(call))
             .ToList();
         return calls.Count > 0 && calls.TrueForAll(IsRepeatable);
     }
@@ -51,7 +49,7 @@ internal static class SetupMarks
             ? guard
             : null;
 
-    private static bool MayHaveEffect(IInvocationOperation call, LongLivedMemory memory, FactContext context) =>
+    private bool MayHaveEffect(IInvocationOperation call) =>
         !memory.Accesses.Any(access => access.Site == call)
         && (
             !call.TargetMethod.DeclaringSyntaxReferences.IsEmpty

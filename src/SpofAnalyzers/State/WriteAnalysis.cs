@@ -32,6 +32,8 @@ internal sealed class WriteAnalysis(
     CancellationToken cancellationToken
 )
 {
+    private readonly SetupMarks _setupMarks = new(memory, context);
+
     /// <summary>Returns the effect of a write on each call path.</summary>
     public IEnumerable<WriteEffect> GetEffects(MemoryAccess write)
     {
@@ -218,7 +220,7 @@ internal sealed class WriteAnalysis(
             && memory.Shape == StateShape.Scalar
             && write.Values is [IAwaitOperation]
             && !value.Inputs.Any(input => input is IParameterSymbol);
-        if (isFetchedAgain || misses.RecordsCheck(site) || SetupMarks.IsMark(site, memory, context))
+        if (isFetchedAgain || misses.RecordsCheck(site) || _setupMarks.IsMark(site))
         {
             return WriteEffect.Reloads;
         }
