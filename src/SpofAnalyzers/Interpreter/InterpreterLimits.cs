@@ -52,6 +52,9 @@ internal static class InterpreterLimits
     /// <summary>The same number for other code, which can only fill further containers.</summary>
     public const int MaxRepeatedRegistrationsAfterStartup = 4;
 
+    /// <summary>The number of methods that startup code may call by one name before they count as called under any condition.</summary>
+    public const int MaxConditionalCandidates = 20;
+
     /// <summary>The maximum number of times that one pass evaluates a basic block.</summary>
     public const int MaxBlockVisits = 32;
 

@@ -116,6 +116,13 @@ internal sealed class StoredDelegates(CallGraph graph)
             )
             .Where(candidate => candidate.Method is { MethodKind: MethodKind.Ordinary, IsAbstract: false })
             .ToLookup(candidate => candidate.Method.Name, StringComparer.Ordinal);
+
+        // In startup code, each path condition would evaluate all methods and their callees again.
+        if (scope.IsStartup && _methods[call.Name].Count() > InterpreterLimits.MaxConditionalCandidates)
+        {
+            scope = scope with { StartupCondition = Condition.True, Condition = Condition.True };
+        }
+
         foreach (var candidate in _methods[call.Name])
         {
             var isCallable =
