@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using Spof.Files;
+using Spof.Shared;
 
 namespace Spof.Fixing;
 
@@ -23,6 +24,7 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
     ];
 
     private readonly Dictionary<string, byte[]?> _contentsByPath = [];
+    private readonly Dictionary<string, string?> _textsByPath = [];
 
     public string GetFullPath(string path) => Path.GetFullPath(path, root.Folder);
 
@@ -31,13 +33,12 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
 
     /// <summary>Returns the text that a file had when it was first read; null if it is outside the root or cannot be read.</summary>
     /// <remarks>The byte order mark of UTF-8 is a character of the text, so that it is written back.</remarks>
-    public string? Read(string path) =>
-        GetContent(path) switch
-        {
-            null => null,
-            var bytes when Utf8.IsValid(bytes) => Encoding.UTF8.GetString(bytes),
-            var bytes => RegularFile.ReadText(new MemoryStream(bytes)),
-        };
+    public string? Read(string path) => _textsByPath.GetOrAdd(path, _ => GetContent(path) switch
+            {
+                null => null,
+                var bytes when Utf8.IsValid(bytes) => Encoding.UTF8.GetString(bytes),
+                var bytes => RegularFile.ReadText(new MemoryStream(bytes)),
+            });
 
     /// <summary>Returns true if the file on disk is still the one to which a change applies.</summary>
     public bool IsAsRead(FileChange change) =>

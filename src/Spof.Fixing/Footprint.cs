@@ -4,7 +4,9 @@ namespace Spof.Fixing;
 internal sealed class Footprint
 {
     private readonly HashSet<string> _nodeIds = [];
-    private readonly Dictionary<string, List<ProposedEdit>> _editsByObjectName = [];
+
+    /// <summary>The overlays and root modules in which the objects of a name may change. Null stands for any.</summary>
+    private readonly Dictionary<string, HashSet<string?>> _sourcesByObjectName = [];
 
     /// <summary>The projects of the code fixes that <see cref="EditSequence"/> combines. These overlap only with other edits.</summary>
     private readonly HashSet<string> _bulkProjects = [];
@@ -34,8 +36,8 @@ internal sealed class Footprint
 
         foreach (var (step, name) in steps.SelectMany(step => step.ObjectNames, (step, name) => (step, name)))
         {
-            _editsByObjectName.TryAdd(name, []);
-            _editsByObjectName[name].Add(step);
+            _sourcesByObjectName.TryAdd(name, []);
+            _sourcesByObjectName[name].UnionWith(step.Sources.DefaultIfEmpty());
         }
     }
 
@@ -43,7 +45,8 @@ internal sealed class Footprint
 
     /// <summary>Objects of one name are different ones if no overlay or root module reads the files of both edits.</summary>
     private bool SharesObject(ProposedEdit edit) =>
-        edit
-            .ObjectNames.SelectMany(name => _editsByObjectName.GetValueOrDefault(name) ?? [])
-            .Any(other => edit.Sources.IsEmpty || edit.Sources.Any(other.MayAffect));
+        edit.ObjectNames.Any(name =>
+            _sourcesByObjectName.TryGetValue(name, out var sources)
+            && (edit.Sources.IsEmpty || sources.Contains(null) || sources.Overlaps(edit.Sources))
+        );
 }

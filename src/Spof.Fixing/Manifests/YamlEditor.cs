@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Spof.Manifests.Values;
 using Spof.Manifests.Yaml;
@@ -10,6 +11,9 @@ internal sealed partial class YamlEditor
     /// <summary>The path segment that appends an item to a list, as in a JSON patch.</summary>
     public const string AppendSegment = "-";
 
+    /// <summary>The edits of all objects in a file start from the same text, so it is parsed once.</summary>
+    private static readonly ConditionalWeakTable<string, YamlFile> FilesByText = [];
+
     private readonly SourceLines _lines;
     private readonly YamlFormatter _formatter;
     private readonly string? _nextKey;
@@ -19,10 +23,11 @@ internal sealed partial class YamlEditor
     /// <summary>Creates an edit that sets a value in the first document of a file, and adds the keys that are missing.</summary>
     public static TextEdit SetInFile(string file, string[] path, Value value)
     {
-        return new(new(file, 1), Apply) { Redo = Apply };
+        // Each redo gets another text, whose tree is not worth keeping.
+        return new(new(file, 1), text => Apply(text, Parse(text))) { Redo = text => Apply(text, YamlReader.Read(file, text)) };
 
-        string? Apply(string text) =>
-            YamlReader.Read(file, text) switch
+        string? Apply(string text, YamlFile parsed) =>
+            parsed switch
             {
                 { FirstFatalError: not null } => null,
                 { Documents: [{ IsNull: false } root, ..] } => new YamlEditor(text, nextKey: null).Set(root, path, value),
@@ -41,7 +46,7 @@ internal sealed partial class YamlEditor
     /// <summary>Returns the mapping at a position, as for <see cref="SetInMapping"/>; null if there is none.</summary>
     public static YamlNode? FindMapping(string text, SourcePosition at)
     {
-        foreach (var (_, node) in YamlReader.Read(at.Path, text).Documents.SelectMany(root => EnumerateNodes(root, [])))
+        foreach (var (_, node) in Parse(text).Documents.SelectMany(root => EnumerateNodes(root, [])))
         {
             if (node.Entries.FirstOrDefault(entry => IsAt(entry.KeyPosition, at)).Value is { } value)
             {
@@ -59,8 +64,7 @@ internal sealed partial class YamlEditor
 
     /// <summary>Returns the keys that lead to the scalar on a line; null if there is none or it is inside a list.</summary>
     public static string[]? FindPath(string? text, SourcePosition at) =>
-        YamlReader
-            .Read(at.Path, text ?? "")
+        Parse(text ?? "")
             .Documents.SelectMany(root => EnumerateNodes(root, []))
             .Where(found => found.Node is YamlScalar && found.Node.Line == at.Line && !found.Path.Contains(AppendSegment))
             .OrderBy(found => found.Node.Column < at.Column)
@@ -68,11 +72,13 @@ internal sealed partial class YamlEditor
             .FirstOrDefault();
 
     /// <summary>Returns the first document of a file; null if it has none.</summary>
-    public static YamlNode? ReadRoot(string? text) => YamlReader.Read("", text ?? "").Documents.FirstOrDefault();
+    public static YamlNode? ReadRoot(string? text) => Parse(text ?? "").Documents.FirstOrDefault();
 
     /// <summary>Returns a child by its key or list index; null if there is none.</summary>
     public static YamlNode? FindChild(YamlNode? node, string segment) =>
         node is YamlSequence && int.TryParse(segment, out var index) ? node.Items.ElementAtOrDefault(index) : node?[segment];
+
+    private static YamlFile Parse(string text) => FilesByText.GetOrAdd(text, _ => YamlReader.Read("", text));
 
     private static bool IsAt(SourcePosition one, SourcePosition other) => (one.Line, one.Column) == (other.Line, other.Column);
 

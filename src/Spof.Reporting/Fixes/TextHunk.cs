@@ -56,10 +56,11 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
             return null;
         }
 
-        var (own, others) = (FromChange(change), FromChange(change with { After = text }));
+        var (near, range) = ChangeWindow.Find(change, text);
+        var (own, others) = (FromChange(near), FromChange(near with { After = text[range] }));
         var after = own.Exists(hunk => others.Exists(hunk.ConflictsWith))
             ? FileChange.Create(change.Path, text, change.Redo ?? (_ => null))?.After
-            : Apply(own, text, others);
+            : text[..range.Start] + Apply(own, text[range], others) + text[range.End..];
         if (after is null)
         {
             return null;

@@ -280,6 +280,28 @@ public sealed class SharedScanTests
         string? expected
     ) => Assert.Equal(expected, Spof.Reporting.TextHunk.Rebase(new("file", "a\nb\nc\nd\n", edited), other)?.After);
 
+    /// <summary>Only the names tell the items apart, and the other version has already changed both neighbors.</summary>
+    [Theory]
+    [InlineData("\n")]
+    [InlineData("\r\n")]
+    public void An_edit_among_equal_lines_stays_with_its_item(string lineEnding)
+    {
+        string Render(Func<int, bool> isEdited) =>
+            string.Concat(
+                    Enumerable
+                        .Range(0, 30)
+                        .Select(index => $"s{index}:\n  replicas: {(isEdited(index) ? "2\n  spread: true" : "1")}\n  port: 80\n")
+                )
+                .ReplaceLineEndings(lineEnding);
+
+        Assert.All(Enumerable.Range(0, 30), own =>
+        {
+            var change = new FileChange("values.yaml", Render(_ => false), Render(index => index == own));
+
+            Assert.Equal(Render(_ => true), Spof.Reporting.TextHunk.Rebase(change, Render(index => index != own))?.After);
+        });
+    }
+
     private static FixFolder CreateRepeatedObjects(string shape, int count)
     {
         var workload = $"{Deployment}---\n{FixFolder.Service}";
