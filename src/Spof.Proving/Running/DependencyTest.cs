@@ -31,12 +31,6 @@ internal sealed class DependencyTest(
     CancellationToken cancellationToken
 )
 {
-    /// <summary>
-    /// The first repetition meets a stale connection. A third one is sent only if the first two disagree, or if the request
-    /// fails although it should not call the dependency.
-    /// </summary>
-    private const int MaxRepetitions = 3;
-
     /// <summary>The longest wait for a route that should work. The scan reports a route that waits longer as hanging.</summary>
     private const double MaxWaitSeconds = 60;
 
@@ -46,6 +40,9 @@ internal sealed class DependencyTest(
     private static readonly TimeSpan ShortOutage = TimeSpan.FromSeconds(ProofResult.ShortOutageSeconds);
 
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    /// <summary>The shortest time for which running programs are left in an outage, so that their own work meets it too.</summary>
+    private static readonly TimeSpan MinOutage = TimeSpan.FromSeconds(2);
 
     /// <summary>The time between the starts of two requests. A burst would starve the thread pool of a program.</summary>
     private static readonly TimeSpan RequestSpacing = TimeSpan.FromMilliseconds(40);
@@ -63,19 +60,28 @@ internal sealed class DependencyTest(
     /// <summary>The programs that unexpectedly start during the outage. Outside Development, they may fail for any reason.</summary>
     private readonly ConcurrentBag<RunningProgram> _startingOnlyInDevelopment = [];
 
+    /// <summary>Completes when the next short outage can begin. A client that limits its retries must not take two for one.</summary>
+    private Task _afterShortOutage = Task.CompletedTask;
+
     private List<TracedRequest> Requests => run.Requests.FindAll(traced => traced.Request.Program != dependency.Program);
 
-    public async Task<List<Claim>> RunAsync()
+    /// <summary>Runs all phases.</summary>
+    /// <param name="isLastUse">True if no later test needs the running programs.</param>
+    public async Task<List<Claim>> RunAsync(bool isLastUse)
     {
         await TestShortOutagesAsync();
 
         // Silence comes before the long refusal, because it should meet connections that are intact.
-        await TestOutageAsync(ProofPhase.Silent);
-        await TestOutageAsync(ProofPhase.Refused);
-        await TestOutageAsync(ProofPhase.RefusedAtStartup);
-        if (run.Options.TestsSilentStartup)
+        List<ProofPhase> phases = [ProofPhase.Silent, ProofPhase.Refused, ProofPhase.RefusedAtStartup];
+        phases.AddRange(run.Options.TestsSilentStartup ? [ProofPhase.SilentAtStartup] : []);
+        foreach (var phase in phases)
         {
-            await TestOutageAsync(ProofPhase.SilentAtStartup);
+            var consumers = _programs.FindAll(IsConnectedConsumer);
+            await TestOutageAsync(phase);
+            if (!isLastUse || phase != phases[^1])
+            {
+                await RecoverAsync(consumers, recordsResults: !IsStartup(phase));
+            }
         }
 
         foreach (var (program, outcome) in _recoveries)
@@ -120,16 +126,22 @@ internal sealed class DependencyTest(
         var outcomes = new Dictionary<TracedRequest, Outcome>();
         foreach (var batch in requests.Chunk(run.Options.IsSequential ? 1 : MaxRequestsInShortOutage))
         {
+            await _afterShortOutage;
             run.ReportProgress($"{dependency.Name}: {ProofPhase.ShortOutage.Describe()}");
             var consumers = _programs.FindAll(IsConnectedConsumer);
-            var repetitions = await PrepareAsync([.. batch], count: 1);
+            var prepared = new List<Func<TimeSpan, Task<Outcome>>>();
+            foreach (var traced in batch)
+            {
+                prepared.Add(await run.Sender.PrepareAsync(traced.Request, cancellationToken));
+            }
+
             _relays.ForEach(relay => relay.Refuse());
             var responses = Task.WhenAll(
                 batch.Select(
                     async (traced, index) =>
                     {
                         await Task.Delay(index * RequestSpacing / 2, cancellationToken);
-                        return await repetitions[traced][0](ShortOutage + GetTimeLimit(traced, ProofPhase.ShortOutage));
+                        return await prepared[index](ShortOutage + GetTimeLimit(traced, ProofPhase.ShortOutage));
                     }
                 )
             );
@@ -140,8 +152,8 @@ internal sealed class DependencyTest(
                 outcomes[traced] = outcome;
             }
 
-            // A client that limits the duration of its retries must not take two outages for one.
-            await Task.WhenAll(RecoverAsync(consumers, recordsResults: true), Task.Delay(ShortOutage + Pause, cancellationToken));
+            _afterShortOutage = Task.Delay(ShortOutage + Pause, cancellationToken);
+            await RecoverAsync(consumers, recordsResults: true);
         }
 
         return outcomes;
@@ -150,10 +162,13 @@ internal sealed class DependencyTest(
     private async Task TestOutageAsync(ProofPhase phase)
     {
         run.ReportProgress($"{dependency.Name}: {phase.Describe()}");
-        var consumers = _programs.FindAll(IsConnectedConsumer);
         var restarted = _programs.FindAll(program => IsStartup(phase) && program.Plan.Calls(dependency));
         var requests = Requests.FindAll(traced => !IsStartup(phase) || CanTestAtStartup(traced.Request));
-        var repetitions = await PrepareAsync(requests, MaxRepetitions);
+        var repetitions = new Dictionary<TracedRequest, RepeatedRequest>();
+        foreach (var traced in requests)
+        {
+            repetitions[traced] = await RepeatedRequest.PrepareAsync(traced.Request, run, cancellationToken);
+        }
 
         _relays.ForEach(IsSilent(phase) ? relay => relay.Silence() : relay => relay.Refuse());
         var startups = await Task.WhenAll(restarted.Select(RestartDuringOutageAsync));
@@ -162,8 +177,10 @@ internal sealed class DependencyTest(
             .Select(program => program.Plan)
             .ToList();
         requests.RemoveAll(traced => notStarted.Any(program => IsServedBy(traced, program)));
+        var isObserved = !IsStartup(phase) || notStarted.Count < restarted.Count;
+        var minOutage = Task.Delay(isObserved ? MinOutage : TimeSpan.Zero, cancellationToken);
         var outcomes = await SendAllAsync(requests, repetitions, phase);
-        await Task.Delay(Pause, cancellationToken);
+        await minOutage;
         _relays.ForEach(relay => relay.Restore());
 
         var exited = _programs.FindAll(program => program.HasExited);
@@ -174,7 +191,6 @@ internal sealed class DependencyTest(
         );
         _claims.AddRange(requests.Select(traced => EvaluateRequest(traced, phase, outcomes[traced], isMachineBusy)));
         _claims.AddRange(restarted.Select((program, index) => EvaluateStartup(program, phase, startups[index])).ToList());
-        await RecoverAsync(consumers, recordsResults: !IsStartup(phase));
     }
 
     /// <summary>The claim is about production, so code that runs only in Development, or only outside it, does not refute it.</summary>
@@ -202,30 +218,13 @@ internal sealed class DependencyTest(
         return await program.RestartAsync(run.Options.RecoveryLimit, cancellationToken);
     }
 
-    private async Task<Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>>> PrepareAsync(
+    private async Task<IReadOnlyDictionary<TracedRequest, List<Outcome>>> SendAllAsync(
         List<TracedRequest> requests,
-        int count
-    )
-    {
-        var repetitions = requests.ToDictionary(traced => traced, _ => new List<Func<TimeSpan, Task<Outcome>>>());
-        foreach (var (traced, prepared) in repetitions)
-        {
-            while (prepared.Count < count)
-            {
-                prepared.Add(await run.Sender.PrepareAsync(traced.Request, cancellationToken));
-            }
-        }
-
-        return repetitions;
-    }
-
-    private async Task<Dictionary<TracedRequest, List<Outcome>>> SendAllAsync(
-        List<TracedRequest> requests,
-        Dictionary<TracedRequest, List<Func<TimeSpan, Task<Outcome>>>> repetitions,
+        Dictionary<TracedRequest, RepeatedRequest> repetitions,
         ProofPhase phase
     )
     {
-        var outcomes = requests.ToDictionary(traced => traced, _ => new List<Outcome>());
+        var outcomes = new ConcurrentDictionary<TracedRequest, List<Outcome>>();
         var parallelism = new ParallelOptions
         {
             MaxDegreeOfParallelism = run.Options.IsSequential ? 1 : 64,
@@ -234,22 +233,10 @@ internal sealed class DependencyTest(
         await Parallel.ForEachAsync(requests.Index(), parallelism, async (item, _) =>
         {
             var traced = item.Item;
+            var prediction = Predict(traced, IsSilent(phase)).Prediction;
             await Task.Delay(run.Options.IsSequential ? TimeSpan.Zero : item.Index * RequestSpacing, cancellationToken);
-            var results = outcomes[traced];
-            foreach (var send in repetitions[traced])
-            {
-                results.Add(await send(GetTimeLimit(traced, phase)));
-                if (
-                    results is [.., var previous, var last]
-                    && previous.IsSuccess == last.IsSuccess
-                    && (last.IsSuccess || !IsControl(traced))
-                )
-                {
-                    break;
-                }
-
-                await Task.Delay(Pause, cancellationToken);
-            }
+            outcomes[traced] = await repetitions[traced]
+                .SendAsync(GetTimeLimit(traced, phase), prediction, IsControl(traced), cancellationToken);
         });
         return outcomes;
     }

@@ -272,7 +272,10 @@ internal sealed class ProofRunner(
         var predictions = claims.Exists(claim => claim is { Verdict: ClaimVerdict.Confirmed, Outcome.HasExited: true })
             ? new(plan, dependency, expectsCrashes: true)
             : _predictions[dependency];
-        return [.. claims, .. await new DependencyTest(dependency, predictions, run, cancellationToken).RunAsync()];
+
+        // The test of a program's instances replaces its process, but may call the other programs.
+        var isLastUse = dependency == options.Dependencies[^1] && (options.Programs.IsEmpty || plan.Programs.Length == 1);
+        return [.. claims, .. await new DependencyTest(dependency, predictions, run, cancellationToken).RunAsync(isLastUse)];
     }
 
     private static string? FindRelayProblem(PlannedDependency dependency, TestBed testBed)
