@@ -9,7 +9,7 @@ public sealed class ToolRuntimeTests
     public void Each_Linux_package_has_one_for_musl()
     {
         var project = XDocument.Load(Path.Join(Checkout.Root, "src/Spof.Tool/Spof.Tool.csproj"));
-        var runtimes = project.Descendants("ToolPackageRuntimeIdentifiers").Single().Value.Split(';');
+        var runtimes = project.Descendants("ToolPackageRuntimeIdentifiers").SelectMany(list => list.Value.Split(';')).ToList();
 
         var forGlibc = runtimes.Where(runtime => runtime.Split('-') is ["linux", _]).ToList();
 
