@@ -11,6 +11,7 @@ internal sealed class FactContext
     private readonly ConcurrentDictionary<string, INamedTypeSymbol?> _types = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<Type, object> _caches = new();
     private readonly ConcurrentDictionary<SyntaxTree, SemanticModel> _models = new();
+    private readonly ConcurrentDictionary<Library, bool> _isReferenced = new();
     private readonly FactContext _root;
     private readonly Lazy<HashSet<string>> _referencedAssemblies;
 
@@ -48,6 +49,7 @@ internal sealed class FactContext
         _types = parent._types;
         _caches = parent._caches;
         _models = parent._models;
+        _isReferenced = parent._isReferenced;
         _root = parent._root;
         _referencedAssemblies = parent._referencedAssemblies;
         ReferencedPackageIds = parent.ReferencedPackageIds;
@@ -148,6 +150,10 @@ internal sealed class FactContext
 
         return IsSameTypeInOtherProject(type, metadataName);
     }
+
+    /// <summary>Returns true if one of <see cref="ReferencedAssemblies"/> is a library or depends on it.</summary>
+    public bool References(Library library) =>
+        _isReferenced.GetOrAdd(library, _ => ReferencedAssemblies.Any(library.MatchesPackage));
 
     /// <summary>Returns the cached instance of a type for this compilation, and creates it on first use.</summary>
     /// <remarks>Nothing is cached if the creation is canceled.</remarks>

@@ -6,7 +6,7 @@ internal sealed class AcknowledgedMessages(FactContext context, CancellationToke
     /// <summary>Returns at most one loss for each delivery in a file.</summary>
     public IEnumerable<TracedFailure> FindLost(SyntaxTree tree) =>
         from library in context.Options.Models.Libraries
-        where library.Acknowledgment is not null && context.ReferencedAssemblies.Any(library.MatchesPackage)
+        where library.Acknowledgment is not null && context.References(library)
         from name in library.Acknowledgment!.Deliveries.MethodNames
         from mention in IdentifierSearch.FindIdentifiers(name, tree, cancellationToken)
         let use = SyntaxNameIndex.GetInvocation(mention) ?? SyntaxNameIndex.GetMemberAccessOrSelf(mention)

@@ -67,8 +67,7 @@ internal sealed class DatabaseCalls(FactContext context)
     public bool AreAllEmbedded() =>
         context.ReferencedAssemblies.Overlaps(EmbeddedDatabases)
         && !_models.Libraries.Any(library =>
-            library is { Server.Kind: ServerKind.Database, Exceptions: [_, ..] }
-            && context.ReferencedAssemblies.Any(library.MatchesPackage)
+            library is { Server.Kind: ServerKind.Database, Exceptions: [_, ..] } && context.References(library)
         );
 
     private static bool IsWriteStatement(IOperation value) =>

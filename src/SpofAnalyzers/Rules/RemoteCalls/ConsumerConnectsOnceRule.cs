@@ -24,9 +24,7 @@ internal sealed class ConsumerConnectsOnceRule() : TypeRule(Rule)
     public override RuleFinding? AnalyzeType(INamedTypeSymbol type, FactContext context, CancellationToken cancellationToken)
     {
         var brokerLibraries = context.Options.Models.Libraries.Where(library =>
-            library.Server?.Kind == ServerKind.Broker
-            && library.Messages.Length > 0
-            && context.ReferencedAssemblies.Any(library.MatchesPackage)
+            library.Server?.Kind == ServerKind.Broker && library.Messages.Length > 0 && context.References(library)
         );
         var entryBodies = type.GetMembers()
             .OfType<IMethodSymbol>()
