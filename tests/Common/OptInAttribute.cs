@@ -29,7 +29,7 @@ internal class OptInFactAttribute(
 
 /// <inheritdoc cref="OptInFactAttribute"/>
 [XunitTestCaseDiscoverer(typeof(Discoverer))]
-internal sealed class OptInTheoryAttribute(
+internal class OptInTheoryAttribute(
     string variable,
     [CallerFilePath] string? sourceFilePath = null,
     [CallerLineNumber] int sourceLineNumber = -1
@@ -55,3 +55,9 @@ internal sealed class LongFactAttribute(
     [CallerFilePath] string? sourceFilePath = null,
     [CallerLineNumber] int sourceLineNumber = -1
 ) : OptInFactAttribute("SPOF_TEST_LONG", sourceFilePath, sourceLineNumber);
+
+/// <inheritdoc cref="LongFactAttribute"/>
+internal sealed class LongTheoryAttribute(
+    [CallerFilePath] string? sourceFilePath = null,
+    [CallerLineNumber] int sourceLineNumber = -1
+) : OptInTheoryAttribute("SPOF_TEST_LONG", sourceFilePath, sourceLineNumber);

@@ -89,7 +89,7 @@ public sealed class RestoreTests
         );
     }
 
-    [Fact]
+    [LongFact]
     public async Task An_exact_scan_reports_a_failed_restore_as_a_gap_of_that_project()
     {
         using var repository = CreateShop("9.0.0");
@@ -168,7 +168,7 @@ public sealed class RestoreTests
         Assert.False(Directory.Exists(repository["One/obj"]));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_successful_restore_invalidates_the_cache_and_a_failed_one_is_reported_again()
     {
         using var repository = CreateShop("9.0.0");

@@ -39,7 +39,7 @@ public sealed class FleetTests : IDisposable
     private async Task<string> MergeAsync() =>
         (await ShopFixture.RunAsync("merge", _folder["work"], "--org", _folder["org.yml"], "--format", "json")).Out;
 
-    [Fact]
+    [LongFact]
     public async Task Only_changed_repositories_and_those_with_missing_results_are_scanned_again()
     {
         Assert.Equal("0: scanned shop", await ScanAsync("shop"));

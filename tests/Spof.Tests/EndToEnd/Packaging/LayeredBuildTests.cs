@@ -207,7 +207,7 @@ public sealed class LayeredBuildTests(PackedPackage package) : PackageTestBase(p
         Assert.Matches("warning .*does not check the libraries of 'Web'", (await solution.BuildAsync("Web")).Output);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_host_names_the_libraries_that_lack_the_package()
     {
         using var solution = new LayeredSolution(Package, "<TreatWarningsAsErrors>true</TreatWarningsAsErrors>");

@@ -7,7 +7,7 @@ public sealed class LayeredEditorTests(PackedPackage package) : PackageTestBase(
     private const string Setup = "Infrastructure/Code.cs";
     private const string Core = "Core/Code.cs";
 
-    [Fact]
+    [LongFact]
     public async Task A_library_has_the_squiggle_until_its_fix_is_typed()
     {
         using var solution = new LayeredSolution(Package);

@@ -52,24 +52,6 @@ public sealed class PackedTool(PackedPackage analyzers) : IAsyncLifetime
         await ZipFile.ExtractToDirectoryAsync(GetPackagePath("any"), Path.Combine(Folder, "any"));
     }
 
-    /// <summary>A long run builds all projects, as a release does. Other runs reuse the assemblies of the test build.</summary>
-    private static string[] GetBuildOptions()
-    {
-        if (RandomCases.IsLongRun)
-        {
-            return ["-c", "Release"];
-        }
-
-        var precompileLess = Checkout.GetPath("tests", "Spof.Tests", "EndToEnd", "Packaging", "PrecompileLess.targets");
-        return
-        [
-            "-c",
-            Checkout.Configuration,
-            "-p:BuildProjectReferences=false",
-            "-p:CustomAfterMicrosoftCommonTargets=" + precompileLess,
-        ];
-    }
-
     private async Task PackAsync(string option)
     {
         var packed = await DotNet.RunAsync(
@@ -84,7 +66,6 @@ public sealed class PackedTool(PackedPackage analyzers) : IAsyncLifetime
                 "-p:RunAnalyzers=false",
                 "-maxCpuCount:1",
                 option,
-                .. GetBuildOptions(),
             ]
         );
         Assert.True(packed.ExitCode == 0, packed.Output);

@@ -87,7 +87,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
     public static TheoryData<string> Packages => ["", PackedTool.Runtime, "any"];
 
     /// <summary>A package must not contain symbols, documentation files, desktop files, or files for other runtimes.</summary>
-    [Theory]
+    [LongTheory]
     [MemberData(nameof(Packages))]
     public void A_package_holds_what_a_scan_needs_and_nothing_else(string runtime)
     {
@@ -133,7 +133,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         );
     }
 
-    [Fact]
+    [LongFact]
     public void Bundled_third_party_components_are_listed_with_their_licenses()
     {
         using var package = ZipFile.OpenRead(tool.GetPackagePath("any"));
@@ -149,7 +149,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
     }
 
     /// <summary>The SDK that installs the package chooses from this list.</summary>
-    [Fact]
+    [LongFact]
     public void The_top_level_package_references_a_package_for_each_runtime()
     {
         using var package = ZipFile.OpenRead(tool.GetPackagePath(""));
@@ -164,7 +164,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
         );
     }
 
-    [Fact]
+    [LongFact]
     public async Task The_tool_installs_globally_and_scans()
     {
         var bin = Path.Combine(tool.Folder, "global", "bin");
@@ -276,7 +276,7 @@ public sealed class ToolTests(PackedTool tool, PackedPackage analyzers) : Packag
     }
 
     /// <summary>A Git host or a package gallery shows the readme without the files around it.</summary>
-    [Fact]
+    [LongFact]
     public void Every_package_has_a_readme_an_icon_and_valid_links_to_repository_files()
     {
         string[] packages = [tool.GetPackagePath(""), .. Directory.GetFiles(Package.Feed, "SpofAnalyzers.*.nupkg")];

@@ -48,7 +48,7 @@ public sealed class PageAgreementTests(Browser browser)
         await AssertAgreementAsync(page, await Scanned.ScanSampleAsync(sample));
     }
 
-    [Fact]
+    [LongFact]
     public async Task The_page_of_a_generated_system_with_two_deployments_agrees_with_the_scan_and_the_fail_command()
     {
         await using var page = await browser.NewPageAsync();

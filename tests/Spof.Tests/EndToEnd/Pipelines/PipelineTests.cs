@@ -168,7 +168,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
         return _runner["clone"];
     }
 
-    [Theory]
+    [LongTheory]
     [InlineData("github")]
     [InlineData("gitlab")]
     [InlineData("azure")]
@@ -449,7 +449,7 @@ public sealed partial class PipelineTests : IAsyncLifetime
         );
     }
 
-    [Theory]
+    [LongTheory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task The_GitLab_job_keeps_a_restored_cache_but_not_a_committed_one(bool isCommitted)

@@ -169,7 +169,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         }
     }
 
-    [Fact]
+    [LongFact]
     public async Task Options_add_a_silent_start_and_give_each_request_its_own_short_outage()
     {
         string[] skipped = ["cached", "broken-fallback", "filtered"];
@@ -182,7 +182,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Contains($"{Rates}: silent at startup", steps, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_run_that_tests_nothing_is_inconclusive()
     {
         shop.Reset("").Add(".spof/prove.yml", $"servers: {{ {Rates}: none }}");

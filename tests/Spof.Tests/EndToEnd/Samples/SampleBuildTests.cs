@@ -6,7 +6,7 @@ namespace Spof.EndToEnd.Tests.Samples;
 [EndToEnd]
 public sealed class SampleBuildTests
 {
-    [Theory]
+    [LongTheory]
     [InlineData("FragileShop")]
     [InlineData("ResilientShop")]
     public async Task A_sample_builds(string name)
