@@ -33,12 +33,7 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
 
     /// <summary>Returns the text that a file had when it was first read; null if it is outside the root or cannot be read.</summary>
     /// <remarks>The byte order mark of UTF-8 is a character of the text, so that it is written back.</remarks>
-    public string? Read(string path) => _textsByPath.GetOrAdd(path, _ => GetContent(path) switch
-            {
-                null => null,
-                var bytes when Utf8.IsValid(bytes) => Encoding.UTF8.GetString(bytes),
-                var bytes => RegularFile.ReadText(new MemoryStream(bytes)),
-            });
+    public string? Read(string path) => _textsByPath.GetOrAdd(path, _ => Decode(GetContent(path)));
 
     /// <summary>Returns true if the file on disk is still the one to which a change applies.</summary>
     public bool IsAsRead(FileChange change) =>
@@ -80,6 +75,14 @@ internal sealed partial class EditableFiles(ScanRoot root, IgnoredFiles ignored)
         RegexOptions.IgnoreCase | RegexOptions.Multiline
     )]
     private static partial Regex GetGeneratedMarkerRegex();
+
+    private static string? Decode(byte[]? content) =>
+        content switch
+        {
+            null => null,
+            _ when Utf8.IsValid(content) => Encoding.UTF8.GetString(content),
+            _ => RegularFile.ReadText(new MemoryStream(content)),
+        };
 
     private byte[]? GetContent(string path)
     {
