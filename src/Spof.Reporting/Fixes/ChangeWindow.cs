@@ -28,8 +28,12 @@ internal sealed record ChangeWindow(FileChange Change, Range InOther)
 
         bool IsUnique(string line) => OccursOnce(before, line) && OccursOnce(after, line) && OccursOnce(other, line);
 
-        Range GetRange(string text) =>
-            new(top is null ? 0 : IndexOf(text, top) + 1, bottom is null ? text.Length : IndexOf(text, bottom) + bottom.Length);
+        Range GetRange(string text)
+        {
+            var start = top is null ? 0 : IndexOf(text, top) + 1;
+            var end = bottom is null ? text.Length : IndexOf(text, bottom) + bottom.Length;
+            return start..end;
+        }
     }
 
     /// <summary>Returns the whole lines before an offset, nearest first. Each has the line feeds on both of its sides.</summary>

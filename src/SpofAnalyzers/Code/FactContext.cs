@@ -151,7 +151,7 @@ internal sealed class FactContext
         return IsSameTypeInOtherProject(type, metadataName);
     }
 
-    /// <summary>Returns true if one of <see cref="ReferencedAssemblies"/> is a library or depends on it.</summary>
+    /// <summary>Returns true if the program references the library, or an assembly that is named after it.</summary>
     public bool References(Library library) =>
         _isReferenced.GetOrAdd(library, _ => ReferencedAssemblies.Any(library.MatchesPackage));
 
