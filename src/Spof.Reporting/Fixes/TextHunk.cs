@@ -20,25 +20,9 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
     /// <summary>Returns the hunks of a change from top to bottom.</summary>
     public static List<TextHunk> FromChange(FileChange change)
     {
-        var (before, after) = (SplitLines(change.Before), SplitLines(change.After));
-        var diff = Differ.Instance.CreateDiffs(change.Before, change.After, false, false, new CustomFunctionChunker(SplitLines));
-        var hunks = new List<TextHunk>();
-        foreach (var (index, block) in diff.DiffBlocks.Index())
-        {
-            // Lines that are added to a list can match the lines of the previous item. Moving the insertion down keeps it whole.
-            var (oldStart, newStart) = (block.DeleteStartA, block.InsertStartB);
-            var limit = diff.DiffBlocks.ElementAtOrDefault(index + 1)?.DeleteStartA - 1 ?? before.Length;
-            while (block.DeleteCountA == 0 && oldStart < limit && before[oldStart] == after[newStart])
-            {
-                (oldStart, newStart) = (oldStart + 1, newStart + 1);
-            }
-
-            hunks.Add(
-                new(change.Path, oldStart + 1, before[oldStart..][..block.DeleteCountA], after[newStart..][..block.InsertCountB])
-            );
-        }
-
-        return hunks;
+        var (near, range) = ChangeWindow.Find(change, change.Before);
+        var linesAbove = change.Before.AsSpan()[..range.Start].Count('\n');
+        return CompareLines(near).ConvertAll(hunk => hunk with { Line = hunk.Line + linesAbove });
     }
 
     /// <summary>Returns the same change for another version of its file; null if it cannot be made there.</summary>
@@ -57,7 +41,7 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
         }
 
         var (near, range) = ChangeWindow.Find(change, text);
-        var (own, others) = (FromChange(near), FromChange(near with { After = text[range] }));
+        var (own, others) = (CompareLines(near), CompareLines(near with { After = text[range] }));
         var after = own.Exists(hunk => others.Exists(hunk.ConflictsWith))
             ? FileChange.Create(change.Path, text, change.Redo ?? (_ => null))?.After
             : text[..range.Start] + Apply(own, text[range], others) + text[range.End..];
@@ -118,6 +102,29 @@ public sealed record TextHunk(string Path, int Line, string[] Removed, string[] 
     internal bool CanShowReplacement(FileChange change) =>
         (FindChangedValue() is not null || !ChangesSecretLine(change))
         && !SplitLines(ToReplacement().Text).Any(line => MayHoldSecret(change, line));
+
+    private static List<TextHunk> CompareLines(FileChange change)
+    {
+        var (before, after) = (SplitLines(change.Before), SplitLines(change.After));
+        var diff = Differ.Instance.CreateDiffs(change.Before, change.After, false, false, new CustomFunctionChunker(SplitLines));
+        var hunks = new List<TextHunk>();
+        foreach (var (index, block) in diff.DiffBlocks.Index())
+        {
+            // Lines that are added to a list can match the lines of the previous item. Moving the insertion down keeps it whole.
+            var (oldStart, newStart) = (block.DeleteStartA, block.InsertStartB);
+            var limit = diff.DiffBlocks.ElementAtOrDefault(index + 1)?.DeleteStartA - 1 ?? before.Length;
+            while (block.DeleteCountA == 0 && oldStart < limit && before[oldStart] == after[newStart])
+            {
+                (oldStart, newStart) = (oldStart + 1, newStart + 1);
+            }
+
+            hunks.Add(
+                new(change.Path, oldStart + 1, before[oldStart..][..block.DeleteCountA], after[newStart..][..block.InsertCountB])
+            );
+        }
+
+        return hunks;
+    }
 
     /// <summary>Applies hunks to a text that other hunks have already changed.</summary>
     private static string Apply(List<TextHunk> hunks, string text, List<TextHunk> applied)
