@@ -1,11 +1,12 @@
 using Spof.Code;
 using Spof.Files;
 using Spof.Fixing.Manifests;
+using Spof.Manifests.Scanning;
 
 namespace Spof.Fixing;
 
 /// <summary>The result of a scan, with the inputs that are needed to propose and check edits.</summary>
-internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests)
+internal sealed record EditableScan(Assessment Assessment, CodeModel Code, ManifestEditor Manifests, ParsedYamlCache ParsedYaml)
 {
     public FindingIndex Findings => field ??= new(Assessment);
 

@@ -47,7 +47,12 @@ public static class ManifestReader
         // Walking a large tree takes time even if few of its files are read.
         budget.ScanBudget.AddInput(options.Root, (long)BudgetBytesPerFolderEntry * paths.Count);
         var systemName = options.SystemName ?? new DirectoryInfo(options.Root).Name;
-        var files = new ScannedFiles(options.Root, paths, options.MaxFileSize) { FolderLinks = links, Budget = budget };
+        var files = new ScannedFiles(options.Root, paths, options.MaxFileSize)
+        {
+            FolderLinks = links,
+            Budget = budget,
+            ParsedYaml = options.Sources?.ParsedYaml,
+        };
         var scanContext = new ManifestScanContext(files, options.Environment, systemName)
         {
             ConfiguredDeployments = options.ConfiguredDeployments,

@@ -18,7 +18,14 @@ internal sealed class ManifestFile
     /// <param name="text">The content of the file.</param>
     /// <param name="reloadText">A function that reads the content again.</param>
     /// <param name="budget">The work budget for expanding YAML aliases, or null if the text is not read as YAML.</param>
-    public ManifestFile(string path, string text, Func<string> reloadText, EvaluationBudget? budget = null)
+    /// <param name="cache">The results of earlier scans, or null.</param>
+    public ManifestFile(
+        string path,
+        string text,
+        Func<string> reloadText,
+        EvaluationBudget? budget = null,
+        ParsedYamlCache? cache = null
+    )
     {
         Path = path;
         Name = RepositoryPath.GetFileName(path);
@@ -27,18 +34,7 @@ internal sealed class ManifestFile
         _reloadText = reloadText;
         _yaml = new Lazy<YamlFile>(() =>
         {
-            var yaml = YamlReader.Read(path, Text, budget);
-            // Argo CD fills the tokens of an ApplicationSet from its generators.
-            if (
-                Text.Contains("apiVersion", StringComparison.Ordinal)
-                && ReplacementTokens.ReplaceDoubleBraces(Text) is { } withTokens
-                && !Text.Contains("ApplicationSet", StringComparison.Ordinal)
-                && TemplateMarkup.IsUnrendered(yaml, Text)
-            )
-            {
-                yaml = YamlReader.Read(path, withTokens, budget);
-            }
-
+            var yaml = cache?.GetOrParse(path, Text, () => Parse(budget)) ?? Parse(budget);
             _text = null;
             return yaml;
         });
@@ -63,4 +59,17 @@ internal sealed class ManifestFile
 
     /// <summary>Gets the position of the first line.</summary>
     public SourcePosition Start => new(Path, 1);
+
+    private YamlFile Parse(EvaluationBudget? budget)
+    {
+        var yaml = YamlReader.Read(Path, Text, budget);
+        // Argo CD fills the tokens of an ApplicationSet from its generators.
+        return
+            Text.Contains("apiVersion", StringComparison.Ordinal)
+            && ReplacementTokens.ReplaceDoubleBraces(Text) is { } withTokens
+            && !Text.Contains("ApplicationSet", StringComparison.Ordinal)
+            && TemplateMarkup.IsUnrendered(yaml, Text)
+            ? YamlReader.Read(Path, withTokens, budget)
+            : yaml;
+    }
 }

@@ -12,6 +12,9 @@ public sealed class ManifestSources
     /// <summary>Receives the setups of developers; null if they are not needed.</summary>
     public DevelopmentSetups? Development { get; init; }
 
+    /// <summary>The parsed files, which a later scan of the same folder can share.</summary>
+    public ParsedYamlCache ParsedYaml { get; init; } = new();
+
     internal List<WorkloadSource> Workloads { get; } = [];
 
     /// <summary>The rendered charts and overlays of all environments.</summary>

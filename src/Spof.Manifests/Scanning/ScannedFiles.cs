@@ -39,6 +39,9 @@ internal sealed class ScannedFiles
     /// <summary>Gets the work budget of the scan, which grows with each file that is opened.</summary>
     public ManifestBudget Budget { get; init; } = new(new());
 
+    /// <inheritdoc cref="ManifestSources.ParsedYaml"/>
+    public ParsedYamlCache? ParsedYaml { get; init; }
+
     /// <summary>Gets a gap for each file that could not be opened so far, and a note for each reference whose case differs.</summary>
     public IEnumerable<Gap> Gaps => _gaps;
 
@@ -182,7 +185,13 @@ internal sealed class ScannedFiles
 
             return text.Contains('\0', StringComparison.Ordinal)
                 ? ReportUnreadable(path, "The file is not text and is not read.", GapKind.Unread)
-                : new ManifestFile(path, text, () => Load(path)?.Text ?? "", Budget.CreateUnitBudget(new(path, 1), "YAML"));
+                : new ManifestFile(
+                    path,
+                    text,
+                    () => Load(path)?.Text ?? "",
+                    Budget.CreateUnitBudget(new(path, 1), "YAML"),
+                    ParsedYaml
+                );
         }
         catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
         {

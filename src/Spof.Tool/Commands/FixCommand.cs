@@ -126,7 +126,7 @@ internal sealed partial class FixCommand
             PassedRuns = new ProofFiles(request).ReadPassedRuns(system),
             IsForPatch = _scan.Output.GetFormat(parsed) == DiffFormat,
         };
-        var original = new EditedSystem(new Rescanner(request, progress), scan);
+        var original = new EditedSystem(new Rescanner(request, scan, progress), scan);
         var plan = await new FixPlanner(original, options, cancellationToken).CreatePlanAsync(
             CreateFilter(parsed, scan.Assessment)
         );

@@ -19,7 +19,7 @@ internal sealed class WorkspaceResult
     {
         (Request, Assessment, Documents) = (request, scan.Assessment, documents);
         Code = scan.Code;
-        QuickFixes = new(this, new(new Rescanner(request), scan));
+        QuickFixes = new(this, new(new Rescanner(request, scan), scan));
         _root = new ScanRoot(request.Root, request.Folder);
         var locations = new EditorLocations(_root, documents);
         Findings = locations.Locate(EditorProblemList.ListFindings(Assessment));

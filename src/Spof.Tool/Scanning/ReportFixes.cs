@@ -37,7 +37,7 @@ internal static class ReportFixes
             return assessment;
         }
 
-        var system = new EditedSystem(new Rescanner(request, progress), scan);
+        var system = new EditedSystem(new Rescanner(request, scan, progress), scan);
         var findings = system
             .Selector.ListFindings()
             .Where(finding => assessment.Findings.Contains(finding) && finding.Level >= FindingLevel.Warning)

@@ -6,7 +6,7 @@ using Spof.Tool.Output;
 namespace Spof.Tool.Scanning;
 
 /// <inheritdoc/>
-internal sealed class Rescanner(ScanRequest original, ProgressLine? progress = null) : IRescanner
+internal sealed class Rescanner(ScanRequest original, EditableScan scan, ProgressLine? progress = null) : IRescanner
 {
     // Edited text must not enter the cache on disk, or evict what the unedited files need from the one in memory.
     private readonly ScanRequest _request = original with
@@ -14,6 +14,7 @@ internal sealed class Rescanner(ScanRequest original, ProgressLine? progress = n
         CacheFolder = null,
         ShouldRestorePackages = false,
         Compilations = original.Compilations.CreateChild(),
+        ParsedYaml = scan.ParsedYaml,
     };
 
     private int _scanCount;

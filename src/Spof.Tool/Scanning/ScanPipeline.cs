@@ -79,7 +79,7 @@ internal static class ScanPipeline
         CancellationToken cancellationToken
     )
     {
-        var sources = new ManifestSources();
+        var sources = new ManifestSources { ParsedYaml = request.ParsedYaml ?? new() };
         var (code, system) = await ReadAndLinkAsync(
             request,
             budget,
@@ -89,7 +89,7 @@ internal static class ScanPipeline
             sources,
             cancellationToken
         );
-        return new(Analyze(system, request, budget, cancellationToken), code, new(sources));
+        return new(Analyze(system, request, budget, cancellationToken), code, new(sources), sources.ParsedYaml);
     }
 
     /// <summary>Analyzes a linked system, and applies the settings and the accepted risks.</summary>

@@ -3,6 +3,7 @@ using Spof.Analysis;
 using Spof.Analysis.Acceptances;
 using Spof.Code.Caching;
 using Spof.Files;
+using Spof.Manifests.Scanning;
 using Spof.Tool.Baselines;
 using Spof.Tool.Checkouts;
 using Spof.Tool.Output;
@@ -89,6 +90,9 @@ internal sealed record ScanRequest
 
     /// <summary>The result of an earlier analysis of the same code; null to analyze the code.</summary>
     public CodeModel? Code { get; init; }
+
+    /// <summary>The manifests that an earlier editable scan has parsed; null to parse all.</summary>
+    public ParsedYamlCache? ParsedYaml { get; init; }
 
     /// <summary>Whether <c>.spof/observed.json</c> decides the dependencies that the code leaves unknown.</summary>
     public bool UsesObservations { get; init; } = true;

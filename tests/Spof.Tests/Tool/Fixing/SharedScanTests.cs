@@ -302,6 +302,39 @@ public sealed class SharedScanTests
         });
     }
 
+    [Theory]
+    [InlineData("A\nb\nc\nd\ne\nf\n", new[] { 1 })]
+    [InlineData("a\nb\nc\nD\ne\nf\n", new[] { 4 })]
+    [InlineData("a\nb\nC\nd\nE\nf\n", new[] { 3, 5 })]
+    [InlineData("a\nb\nc\nd\ne\nf\ng\n", new[] { 7 })]
+    [InlineData("a\nb\nc\nd\ne\nf\n", new int[0])]
+    public void A_hunk_has_its_line_in_the_whole_file(string edited, int[] lines) =>
+        Assert.Equal(
+            lines,
+            Spof.Reporting.TextHunk.FromChange(new("file", "a\nb\nc\nd\ne\nf\n", edited)).Select(hunk => hunk.Line)
+        );
+
+    [Fact]
+    public async Task A_confirming_scan_parses_only_the_edited_manifest()
+    {
+        var other = Deployment.Replace("web", "other");
+        var edited = Deployment.Replace("replicas: 1", "replicas: 2");
+        using var folder = new FixFolder(("web.yaml", Deployment), ("other.yaml", other));
+        var request = CreateRequest(folder);
+        var scan = await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, Cancellation);
+        var (webBefore, otherBefore) = (GetParsed(scan, "web.yaml", Deployment), GetParsed(scan, "other.yaml", other));
+
+        var rescan = await new UnsavedFiles([new(Path.Combine(folder.Root, "web.yaml"), edited)]).RunAsync(() =>
+            new Rescanner(request, scan).ScanAsync(scan.Code, includesAdvice: false, Cancellation)
+        );
+
+        Assert.Same(otherBefore, GetParsed(rescan, "other.yaml", other));
+        Assert.NotSame(webBefore, GetParsed(rescan, "web.yaml", edited));
+
+        static object GetParsed(EditableScan scan, string path, string text) =>
+            scan.ParsedYaml.GetOrParse(path, text, () => throw new InvalidOperationException($"The scan did not parse {path}."));
+    }
+
     private static FixFolder CreateRepeatedObjects(string shape, int count)
     {
         var workload = $"{Deployment}---\n{FixFolder.Service}";
@@ -370,21 +403,21 @@ public sealed class SharedScanTests
         return (plan, scanner.Count);
     }
 
-    private static async Task<(EditedSystem System, CountingScanner Scanner)> ScanAsync(FixFolder folder)
-    {
-        var request = new ScanRequest
+    private static ScanRequest CreateRequest(FixFolder folder) =>
+        new()
         {
             Folder = folder.Root,
             Root = folder.Root,
             Settings = SpofSettings.Default,
             Compilations = new(),
         };
-        var scanner = new CountingScanner(new(request));
-        var system = new EditedSystem(
-            scanner,
-            await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, Cancellation)
-        );
-        return (system, scanner);
+
+    private static async Task<(EditedSystem System, CountingScanner Scanner)> ScanAsync(FixFolder folder)
+    {
+        var request = CreateRequest(folder);
+        var scan = await ScanPipeline.RunEditableAsync(request, request.CreateBudget(), null, Cancellation);
+        var scanner = new CountingScanner(new(request, scan));
+        return (new(scanner, scan), scanner);
     }
 
     private static async Task<(List<FindingFix> Fixes, int ScanCount)> CompareWithFixesAloneAsync(
