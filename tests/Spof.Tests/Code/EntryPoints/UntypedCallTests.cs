@@ -49,6 +49,25 @@ public class UntypedCallTests
             )
         );
 
+    /// <summary>Above 20 methods, the analysis no longer tracks the conditions of the call.</summary>
+    [Theory]
+    [InlineData(20)]
+    [InlineData(21)]
+    public async Task Startup_may_run_any_method_of_a_reflected_name_however_many_there_are(int count)
+    {
+        var idle = Enumerable
+            .Range(1, count - 1)
+            .Select(index => $"public class Idle{index} {{ public Task LoadAsync() => Task.CompletedTask; }}");
+
+        var dependencies = await SampleWebApp.DescribeDependenciesAsync(
+            "",
+            """if (args is [var name]) { await (Task)Type.GetType(name).GetMethod("LoadAsync").Invoke(app.Services.GetService(Type.GetType(name)), []); }""",
+            "public class Fleet(NpgsqlDataSource ships) { public Task LoadAsync() => ships.CountAsync(); }" + string.Concat(idle)
+        );
+
+        Assert.Equal("start-up: Ships (Unknown)", dependencies);
+    }
+
     [Fact]
     public async Task A_client_extension_method_is_not_confused_with_a_dictionary_extension_method() =>
         Assert.Equal(
