@@ -18,10 +18,14 @@ public sealed class BackgroundWorkTests
         }
         """;
 
-    [Theory]
-    [InlineData(Loop, "SPOF5009", "crashed with")]
-    [InlineData($"try {{ {Loop} }} catch (Exception) {{ }}", "SPOF5010", "did not call it again")]
-    public async Task The_end_of_the_work_is_confirmed_and_the_fix_prevents_it(string work, string rule, string outcome)
+    [Fact]
+    public Task A_crash_is_confirmed_and_the_fix_prevents_it() => AssertFailsUntilFixedAsync(Loop, "SPOF5009", "crashed with");
+
+    [LongFact]
+    public Task A_silent_end_is_confirmed_and_the_fix_prevents_it() =>
+        AssertFailsUntilFixedAsync($"try {{ {Loop} }} catch (Exception) {{ }}", "SPOF5010", "did not call it again");
+
+    private static async Task AssertFailsUntilFixedAsync(string work, string rule, string outcome)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only on Linux does a program trust the certificate of a stub.");
         using var shop = CreateShop(work);
