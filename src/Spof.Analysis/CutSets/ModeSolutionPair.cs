@@ -8,6 +8,16 @@ namespace Spof.Analysis.CutSets;
 /// </summary>
 internal sealed record ModeSolutionPair(ModeSolution Optimistic, ModeSolution Pessimistic)
 {
+    /// <summary>
+    /// Finds what may be down in the worst case. <see cref="Pessimistic"/> can have the best-case graph, because the cut sets of a
+    /// named domain omit the instances whose location is unknown.
+    /// </summary>
+    public DownEntryPointFinder WorstCaseFinder =>
+        field ??=
+            Pessimistic.Graph.Case == AnalysisCase.WorstCase
+                ? Pessimistic.EntryPointFinder
+                : new(FunctionGraphBuilder.Build(Pessimistic.Graph.Index, Pessimistic.Graph.Mode, AnalysisCase.WorstCase));
+
     /// <summary>Solves one mode twice: with the best case and with the worst case for every unknown value.</summary>
     /// <param name="index">The deployment to analyze.</param>
     /// <param name="events">One event table per failure scope.</param>

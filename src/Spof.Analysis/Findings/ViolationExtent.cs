@@ -103,10 +103,9 @@ internal sealed class ViolationExtent
 
         IEnumerable<int> FindDown(OutageCertainty certainty) =>
             Modes
-                .Serving.Select(mode => _violation.Analysis.Solutions[mode].GetSolution(certainty))
+                .Serving.Select(mode => _violation.Analysis.Solutions[mode])
+                .Select(pair => certainty == OutageCertainty.Certain ? pair.Optimistic.EntryPointFinder : pair.WorstCaseFinder)
                 .Distinct()
-                .SelectMany(solution =>
-                    solution.EntryPointFinder.FindDownEntryPoints([.. failed.GetFailedFunctions(solution.Graph)])
-                );
+                .SelectMany(finder => finder.FindDownEntryPoints([.. failed.GetFailedFunctions(finder.Graph)]));
     }
 }
