@@ -102,6 +102,11 @@ public sealed class RuleLevelTests
         var optIn = RuleCatalog.All.Any(other => other.Descriptor is { IsEnabledByDefault: false } off && off.Id == rule);
         folder.Add(".editorconfig", optIn ? $"[*]\ndotnet_diagnostic.{rule}.severity = suggestion\n" : "");
         folder.Add("deploy/shop.yaml", Deployment).Add(file, setting);
+        if (file == ".editorconfig" && File.Exists(Path.Join(folder.Root, "Shop", "appsettings.json")))
+        {
+            // As in the compiler, the sections of an .editorconfig file apply only to findings in source files.
+            folder.Add(".globalconfig", setting.Replace("[*]", "is_global = true"));
+        }
 
         var (json, sarif) = (Path.Join(folder.Root, "out.json"), Path.Join(folder.Root, "out.sarif"));
         var (code, screen, _) = await ShopFixture.RunAsync("scan", folder.Root, "-o", json, "-o", sarif);
