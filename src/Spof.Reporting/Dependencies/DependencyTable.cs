@@ -19,6 +19,8 @@ internal sealed class DependencyTable
     private const double BlockedStartShare = 0.05;
 
     private readonly Assessment _assessment;
+    private readonly ILookup<string, TargetLookup> _targetsById;
+    private readonly HashSet<string> _serviceNames;
     private readonly int _routeCount;
     private readonly bool _hasProvenDatabase;
 
@@ -26,19 +28,22 @@ internal sealed class DependencyTable
     {
         _assessment = assessment;
         _routeCount = assessment.FailureModes.Services.Sum(service => service.Routes);
-        var names = new ServerNames(assessment);
+        _targetsById = assessment.System.Targets.ToLookup(target => target.Id, target => new TargetLookup(target));
+        _serviceNames = [.. assessment.FailureModes.Services.Select(service => service.Name)];
+        Names = new(assessment);
         var dependencies = assessment.FailureModes.Rows.Where(IsDependency).ToList();
         _hasProvenDatabase = dependencies.Exists(row => row is { Kind: ComponentKind.Database, Loss.Certain.Routes: > 0 });
         var servers = (
             from row in dependencies.OrderByDescending(GetOrder)
-            let name = FindName(row, names)
+            let name = FindName(row)
             group (Row: row, Name: name) by name is null ? (object)row : GetLetters(name)
         ).ToList();
+        var showsAll = !dependencies.Exists(IsWorthShowing);
         All =
         [
             .. from server in servers
             let first = server.First()
-            where first.Name is not null && (IsWorthShowing(first.Row) || !dependencies.Exists(IsWorthShowing))
+            where first.Name is not null && (showsAll || IsWorthShowing(first.Row))
             select CreateRow(first.Name, [.. server.Select(client => client.Row)]),
         ];
         Rows = [.. All.Take(MaxRows)];
@@ -48,6 +53,9 @@ internal sealed class DependencyTable
     }
 
     public static string[] Headers { get; } = ["If this is down", "Users lose", "Redundancy"];
+
+    /// <summary>The names of the servers, including those that the table omits.</summary>
+    public ServerNames Names { get; }
 
     /// <summary>All servers that have a name, the greatest loss first.</summary>
     public List<DependencyRow> All { get; }
@@ -91,10 +99,10 @@ internal sealed class DependencyTable
         static bool IsMasked(string route) => route.Contains(Shared.Redaction.Mask, StringComparison.Ordinal);
     }
 
-    private static string? FindName(FailureModeRow row, ServerNames names) =>
+    private string? FindName(FailureModeRow row) =>
         row.IsPlatformService || row is { Kind: ComponentKind.Workload, NodeId: not null, UnknownIds.Length: > 1 }
             ? row.Name
-            : names.Find(row);
+            : Names.Find(row);
 
     private (bool, bool, bool, double) GetOrder(FailureModeRow row)
     {
@@ -130,19 +138,17 @@ internal sealed class DependencyTable
         }
 
         return row.IsQuestion
-            ? _assessment.System.HasProductionDeployment && GetTarget(row).Kind.HasManifests
-            : _assessment.FailureModes.Services.All(service => service.Name != program.Name)
-                && row.Loss.Certain is not { Routes: 0, Services: 0 };
+            ? _assessment.System.HasProductionDeployment && GetLookup(row).Target.Kind.HasManifests
+            : !_serviceNames.Contains(program.Name) && row.Loss.Certain is not { Routes: 0, Services: 0 };
     }
 
     /// <summary>The loss of a server that no route is known to require is only an upper bound.</summary>
     private bool IsWorthShowing(FailureModeRow row) =>
         row.Loss.IsProven || IsLikelyMainDatabase(row) || row.Status >= FailureModeStatus.Warning;
 
-    private DeploymentTarget GetTarget(FailureModeRow row) =>
-        _assessment.System.Targets.First(target => target.Id == row.TargetId);
+    private TargetLookup GetLookup(FailureModeRow row) => _targetsById[row.TargetId].First();
 
-    private Component? FindComponent(FailureModeRow row) => GetTarget(row).Components.FirstOrDefault(c => c.Id == row.NodeId);
+    private Component? FindComponent(FailureModeRow row) => GetLookup(row).FindComponent(row.NodeId);
 
     private DependencyRow CreateRow(string name, List<FailureModeRow> clients)
     {
@@ -154,14 +160,14 @@ internal sealed class DependencyTable
         }
 
         // Without this, the row of a server that only one job calls would look wrong.
-        var causesCrash = GetTarget(first).Dependencies.Any(call => call.EndsProcess && call.Targets.Contains(first.NodeId!));
+        var causesCrash = GetLookup(first).CausesCrash(first);
         var redundancy = clients.Select(DescribeRedundancy).FirstOrDefault(text => text != Unknown, Unknown);
         return new(name, causesCrash ? $"{loss} (crash)" : loss, redundancy, first);
     }
 
     private string DescribeRedundancy(FailureModeRow row)
     {
-        var isDevelopmentSetup = GetTarget(row).IsDevelopmentSetup;
+        var isDevelopmentSetup = GetLookup(row).Target.IsDevelopmentSetup;
         return FindComponent(row) switch
         {
             null => Unknown,

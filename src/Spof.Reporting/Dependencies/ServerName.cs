@@ -20,31 +20,28 @@ internal sealed record ServerName(string? Product, string? Label)
     );
 
     /// <summary>Names the server of a row. Returns null if only a class, a placeholder or a developer's host stands for it.</summary>
-    public static ServerName? Find(FailureModeRow row, DeploymentTarget target)
+    public static ServerName? Find(FailureModeRow row, TargetLookup target)
     {
-        if (target.Components.FirstOrDefault(component => component.Id == row.NodeId) is { } declared)
+        if (target.FindComponent(row.NodeId) is { } declared)
         {
             return FromComponent(declared, target);
         }
 
-        return FindAddress(row, target) is { } address ? FromAddress(address) : null;
+        return target.FindAddress(row) is { } address ? FromAddress(address) : null;
     }
 
     /// <summary>Returns the setting that has the address of the undeclared server of a row; null if there is none.</summary>
-    public static string? FindSetting(FailureModeRow row, DeploymentTarget target) =>
-        row.NodeId is null ? FindAddress(row, target)?.Key : FindSetting(new NodeId(row.NodeId));
+    public static string? FindSetting(FailureModeRow row, TargetLookup target) =>
+        row.NodeId is null ? target.FindAddress(row)?.Key : FindSetting(new NodeId(row.NodeId));
 
     public override string ToString() => Product is null || Label is null ? Product ?? Label! : $"{Product} ({Label})";
-
-    private static UnlinkedEndpoint? FindAddress(FailureModeRow row, DeploymentTarget target) =>
-        target.Unlinked.FirstOrDefault(endpoint => endpoint.GetServerName() == row.Name);
 
     private static string? FindSetting(NodeId id) =>
         id.IsUndeclared && id.Path[(id.Scope!.Length + 1)..] is not "default" and var key ? key : null;
 
-    private static ServerName? FromComponent(Component component, DeploymentTarget target)
+    private static ServerName? FromComponent(Component component, TargetLookup target)
     {
-        if (target.Components.FirstOrDefault(host => host.Id == component.HostedBy) is { } host)
+        if (target.FindComponent(component.HostedBy) is { } host)
         {
             return FromComponent(host, target);
         }
@@ -59,7 +56,7 @@ internal sealed record ServerName(string? Product, string? Label)
         {
             var names = string.Join(
                 " or ",
-                target.Components.Where(store => candidates.Contains(store.Id)).Select(store => store.Name)
+                target.Target.Components.Where(store => candidates.Contains(store.Id)).Select(store => store.Name)
             );
             return new(component.Technology, names.Length <= MaxCandidatesLength ? names : $"one of {candidates.Length}");
         }

@@ -9,18 +9,18 @@ public sealed class ServerNames
     {
         var servers = (
             from row in assessment.FailureModes.Rows
-            join target in assessment.System.AnalyzedTargets on row.TargetId equals target.Id
+            join target in assessment.System.AnalyzedTargets.Select(target => new TargetLookup(target))
+                on row.TargetId equals target.Target.Id
             let name = ServerName.Find(row, target)
             where name is not null
-            let component = target.Components.FirstOrDefault(c =>
-                c.Id == row.NodeId && c is { IsExternal: false, HostedBy: null }
-            )
+            let component = target.FindComponent(row.NodeId) is { IsExternal: false, HostedBy: null } declared ? declared : null
             select new NamedRow(row, name, ServerName.FindSetting(row, target), component)
         ).ToList();
+        var serversByName = servers.ToLookup(server => server.Name);
         foreach (var server in servers)
         {
             _names[server.Row] = (
-                server.Declared is null ? FindSameServer(server, servers) : MakeUnique(server, servers)
+                server.Declared is null ? FindSameServer(server, servers) : MakeUnique(server, serversByName[server.Name])
             ).ToString();
         }
     }
@@ -45,11 +45,9 @@ public sealed class ServerNames
     }
 
     /// <summary>Tells apart declared servers of one product that have no name of their own, by the files that declare them.</summary>
-    private static ServerName MakeUnique(NamedRow server, List<NamedRow> servers)
+    private static ServerName MakeUnique(NamedRow server, IEnumerable<NamedRow> sameName)
     {
-        var namesakes = servers.FindAll(other =>
-            other.Name == server.Name && other.Declared is { } component && component.Id != server.Declared!.Id
-        );
+        var namesakes = sameName.Where(other => other.Declared is { } component && component.Id != server.Declared!.Id).ToList();
         if (namesakes.Count == 0 || server.Name.Label is not null)
         {
             return server.Name;

@@ -7,7 +7,6 @@ internal sealed class RiskDescriber(Assessment assessment)
     private const int MaxListLength = 64;
     private const int MaxParts = 3;
 
-    private readonly ServerNames _servers = new(assessment);
     private readonly DependencyTable _table = new(assessment);
     private readonly TargetNames _targets = new(assessment.System);
     private readonly ILookup<string, FailureModeRow> _rowsByFinding = assessment
@@ -96,7 +95,7 @@ internal sealed class RiskDescriber(Assessment assessment)
 
     /// <summary>Gives the server of a row the name that it has in the table of dependencies.</summary>
     private string NameServer(string text, FailureModeRow? row) =>
-        row is not null && _servers.Find(row) is { } name
+        row is not null && _table.Names.Find(row) is { } name
             ? text.Replace($"'{row.Name}'", $"'{name}'", StringComparison.Ordinal)
             : text;
 
