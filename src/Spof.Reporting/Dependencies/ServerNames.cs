@@ -4,6 +4,13 @@ namespace Spof.Reporting;
 public sealed class ServerNames
 {
     private readonly Dictionary<FailureModeRow, string> _names = new(ReferenceEqualityComparer.Instance);
+    private readonly ILookup<string?, ServerName> _namesByProduct;
+
+    /// <summary>The names of the databases by their setting. The key null has all of them.</summary>
+    private readonly ILookup<string?, ServerName> _databasesBySetting;
+
+    /// <summary>The IDs of the declared servers by their name and file. A key without a file has those of all files.</summary>
+    private readonly ILookup<(ServerName Name, string? File), string> _declaredIds;
 
     public ServerNames(Assessment assessment)
     {
@@ -16,12 +23,23 @@ public sealed class ServerNames
             let component = target.FindComponent(row.NodeId) is { IsExternal: false, HostedBy: null } declared ? declared : null
             select new NamedRow(row, name, ServerName.FindSetting(row, target), component)
         ).ToList();
-        var serversByName = servers.ToLookup(server => server.Name);
+        _namesByProduct = servers.Select(server => server.Name).Distinct().ToLookup(name => name.Product);
+        _databasesBySetting = servers
+            .Where(server => server.Row.Kind == ComponentKind.Database)
+            .SelectMany(server => new[] { null, server.Setting }, (server, setting) => (Setting: setting, server.Name))
+            .Distinct()
+            .ToLookup(database => database.Setting, database => database.Name);
+        _declaredIds = servers
+            .Where(server => server.Declared is not null)
+            .SelectMany(
+                server => new[] { null, server.FileName },
+                (server, file) => (server.Name, File: file, server.Declared!.Id)
+            )
+            .Distinct()
+            .ToLookup(server => (server.Name, server.File), server => server.Id);
         foreach (var server in servers)
         {
-            _names[server.Row] = (
-                server.Declared is null ? FindSameServer(server, servers) : MakeUnique(server, serversByName[server.Name])
-            ).ToString();
+            _names[server.Row] = (server.Declared is null ? FindSameServer(server) : MakeUnique(server)).ToString();
         }
     }
 
@@ -29,39 +47,34 @@ public sealed class ServerNames
     public string? Find(FailureModeRow row) => _names.GetValueOrDefault(row);
 
     /// <summary>Returns the more exact name of a server that a client knows only by its product, or only by its setting.</summary>
-    private static ServerName FindSameServer(NamedRow client, List<NamedRow> servers)
+    private ServerName FindSameServer(NamedRow client)
     {
         var name = client.Name;
-        var others = servers.Where(other => other.Name != name);
-        var same = name switch
+        var candidates = name switch
         {
-            { Product: ServerName.UnknownDatabase } => others.Where(other =>
-                other.Row.Kind == ComponentKind.Database && (client.Setting is null || other.Setting == client.Setting)
-            ),
-            { Label: null } => others.Where(other => other.Name.Product == name.Product),
+            { Product: ServerName.UnknownDatabase } => _databasesBySetting[client.Setting],
+            { Label: null } => _namesByProduct[name.Product],
             _ => [],
         };
-        return same.Select(other => other.Name).Distinct().ToList() is [var only] ? only : name;
+        return candidates.Where(other => other != name).Take(2).ToList() is [var only] ? only : name;
     }
 
     /// <summary>Tells apart declared servers of one product that have no name of their own, by the files that declare them.</summary>
-    private static ServerName MakeUnique(NamedRow server, IEnumerable<NamedRow> sameName)
+    private ServerName MakeUnique(NamedRow server)
     {
-        var namesakes = sameName.Where(other => other.Declared is { } component && component.Id != server.Declared!.Id).ToList();
-        if (namesakes.Count == 0 || server.Name.Label is not null)
+        if (server.Name.Label is not null || IsAloneIn(file: null))
         {
             return server.Name;
         }
 
-        var file = GetFileName(server);
-        var hasOwnFile = file is not null && namesakes.TrueForAll(other => GetFileName(other) != file);
-        return server.Name with
-        {
-            Label = hasOwnFile && server.Declared!.Cloud is not null ? $"in {file}" : server.Declared!.Name,
-        };
+        var isNamedByFile = server.Declared!.Cloud is not null && IsAloneIn(server.FileName);
+        return server.Name with { Label = isNamedByFile ? $"in {server.FileName}" : server.Declared.Name };
 
-        static string? GetFileName(NamedRow named) => Path.GetFileName(named.Declared!.Evidence.FirstOrDefault()?.At.Path);
+        bool IsAloneIn(string? file) => _declaredIds[(server.Name, file)].Count() == 1;
     }
 
-    private sealed record NamedRow(FailureModeRow Row, ServerName Name, string? Setting, Component? Declared);
+    private sealed record NamedRow(FailureModeRow Row, ServerName Name, string? Setting, Component? Declared)
+    {
+        public string? FileName => Path.GetFileName(Declared?.Evidence.FirstOrDefault()?.At.Path);
+    }
 }

@@ -69,7 +69,7 @@ public static partial class HtmlReport
     private static PageData CreateData(Assessment assessment, RunContext run)
     {
         var headline = new ScanHeadline(assessment);
-        var names = new PageNames(assessment);
+        var names = new PageNames(assessment, headline.Dependencies.Names);
         var table = new PageDependencyBuilder(assessment, headline);
         var about = new PageAboutBuilder(assessment, headline);
         return new(
@@ -77,7 +77,7 @@ public static partial class HtmlReport
             about.DescribeLead(),
             about.DescribeSources(run.Commit),
             table.Build(),
-            new PageRiskBuilder(assessment, names, run.PathPrefix).Build(headline.Risks, table),
+            new PageRiskBuilder(assessment, names, run.PathPrefix).Build(headline, table),
             [
                 .. assessment.System.AnalyzedTargets.Select(target =>
                     new PageTargetBuilder(assessment, headline, target, names).Build()

@@ -5,10 +5,8 @@ internal sealed class PageNames
 {
     private readonly Dictionary<(string? TargetId, string NodeId), string> _namesByNode;
 
-    public PageNames(Assessment assessment)
+    public PageNames(Assessment assessment, ServerNames servers)
     {
-        var servers = new ServerNames(assessment);
-
         // A queue keeps its own name, because the map shows it beside its broker.
         var ownIds = assessment
             .System.AnalyzedTargets.SelectMany(t => t.Components.Where(c => c.HostedBy is null), (t, c) => (t.Id, c.Id))

@@ -15,14 +15,14 @@ internal sealed class PageRiskBuilder(Assessment assessment, PageNames names, st
     private readonly FindingScope _scope = new(assessment, names);
     private readonly List<string> _targetIds = [.. assessment.System.AnalyzedTargets.Select(target => target.Id)];
 
-    public PageRisks Build(RiskList risks, PageDependencyBuilder table)
+    public PageRisks Build(ScanHeadline headline, PageDependencyBuilder table)
     {
-        var describer = new RiskDescriber(assessment);
+        var describer = new RiskDescriber(assessment, headline.Dependencies);
         var byInTable = assessment.UnacceptedFindings.ToLookup(table.Replaces);
         var repeated = new RepeatedNotes([.. byInTable[false]]);
         var noteBlocks = repeated.Others.Take(PageSection.MaxRows).Select(note => describer.Describe([note], clients: []));
         return new(
-            [.. risks.All.Concat(noteBlocks).Select(risk => DescribeRisk(risk, repeated))],
+            [.. headline.Risks.All.Concat(noteBlocks).Select(risk => DescribeRisk(risk, repeated))],
             repeated.Others.Count(),
             [.. byInTable[true].Select(DescribeFinding)]
         );

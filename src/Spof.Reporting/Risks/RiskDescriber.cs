@@ -1,13 +1,12 @@
 namespace Spof.Reporting;
 
 /// <summary>Describes findings with the same cause, and the clients of their servers, as one risk.</summary>
-internal sealed class RiskDescriber(Assessment assessment)
+internal sealed class RiskDescriber(Assessment assessment, DependencyTable table)
 {
     private const int MaxNames = 4;
     private const int MaxListLength = 64;
     private const int MaxParts = 3;
 
-    private readonly DependencyTable _table = new(assessment);
     private readonly TargetNames _targets = new(assessment.System);
     private readonly ILookup<string, FailureModeRow> _rowsByFinding = assessment
         .FailureModes.Rows.SelectMany(row => row.GetFingerprints(), (row, fingerprint) => (Row: row, Fingerprint: fingerprint))
@@ -75,7 +74,7 @@ internal sealed class RiskDescriber(Assessment assessment)
         var row = _rowsByFinding[finding.Fingerprint].FirstOrDefault();
         var first = head?.Findings[0];
         var loss = row is { Loss: { Kind: LossKind.Outage, BlocksRestart: false, Certain.Routes: > 0 } }
-            ? _table.DescribeLoss(row)
+            ? table.DescribeLoss(row)
             : null;
         var text =
             !finding.IsAboutFailure && finding.Consequence == first?.Consequence
@@ -95,7 +94,7 @@ internal sealed class RiskDescriber(Assessment assessment)
 
     /// <summary>Gives the server of a row the name that it has in the table of dependencies.</summary>
     private string NameServer(string text, FailureModeRow? row) =>
-        row is not null && _table.Names.Find(row) is { } name
+        row is not null && table.Names.Find(row) is { } name
             ? text.Replace($"'{row.Name}'", $"'{name}'", StringComparison.Ordinal)
             : text;
 

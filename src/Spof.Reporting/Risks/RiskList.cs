@@ -6,9 +6,9 @@ internal sealed class RiskList
     /// <summary>The number of risks that the first screen and the comment describe.</summary>
     public const int MaxShown = 6;
 
-    public RiskList(Assessment assessment)
+    public RiskList(Assessment assessment, DependencyTable table)
     {
-        var describer = new RiskDescriber(assessment);
+        var describer = new RiskDescriber(assessment, table);
         var open = assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).ToList();
         var parts = FindParts(assessment, open);
         var findings = open.Except(parts.SelectMany(same => same)).OrderBy(f => (f.IsInBaseline, -(int)f.Level)).ToList();

@@ -16,7 +16,8 @@ internal sealed class ScanHeadline
         _basis = QualityGate.IsInconclusive(assessment) ? AssessmentBasis.Inconclusive : assessment.Basis;
         Findings = [.. assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning)];
         SpofCount = Findings.Count(IsSpof);
-        Risks = new RiskList(assessment);
+        Dependencies = new(assessment);
+        Risks = new(assessment, Dependencies);
         Questions = QuestionFinder.FindOpen(assessment);
     }
 
@@ -30,7 +31,7 @@ internal sealed class ScanHeadline
     public RiskList Risks { get; }
 
     /// <summary>The servers that the system depends on.</summary>
-    public DependencyTable Dependencies => field ??= new(_assessment);
+    public DependencyTable Dependencies { get; }
 
     /// <summary>The services that were taken to serve users, such as "web (212 routes)".</summary>
     public ImmutableArray<string> ServedBy => [.. _assessment.FailureModes.Services.Select(service => service.ToString())];

@@ -194,7 +194,8 @@ public sealed class PageAgreementTests(Browser browser)
             string.Concat((await page.GetTextsAsync("h2")).Where(title => title.Contains("question", StringComparison.Ordinal)))
         );
 
-        var system = assessment.System with { Targets = [.. assessment.System.Targets.Select(new PageNames(assessment).Rename)] };
+        var names = new PageNames(assessment, new(assessment));
+        var system = assessment.System with { Targets = [.. assessment.System.Targets.Select(names.Rename)] };
         foreach (var (position, target) in system.AnalyzedTargets.Index())
         {
             await page.EvaluateExpressionAsync($"window.target = {position}");

@@ -98,7 +98,7 @@ public sealed class CommandConsistencyTests
         {
             using var comment = new StringWriter();
             new MarkdownReport(assessment, new RunContext("1.0")).WriteSummary(comment);
-            var risks = new RiskList(assessment).All;
+            var risks = new ScanHeadline(assessment).Risks.All;
             Assert.Equal(
                 assessment.UnacceptedFindings.Where(f => f.Level >= FindingLevel.Warning).Select(f => f.Fingerprint).Order(),
                 risks.SelectMany(risk => risk.Findings.Concat(risk.Others)).Select(f => f.Fingerprint).Order()
