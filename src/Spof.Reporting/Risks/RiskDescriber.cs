@@ -36,7 +36,8 @@ internal sealed class RiskDescriber(Assessment assessment, DependencyTable table
         var all = findings.Except(head.Findings).Concat(clients).ToList();
 
         // The failure of a server adds nothing to the crash that is its cause.
-        var others = all.FindAll(other => !findings.Exists(crash => crash.PartOf?.Contains(other.Fingerprint) == true));
+        var causedByCrash = findings.SelectMany(crash => crash.PartOf ?? []).ToHashSet();
+        var others = all.FindAll(other => !causedByCrash.Contains(other.Fingerprint));
 
         // Each rule of the block gets a part before any gets a second, and findings that repeat a line and a rule get none.
         var distinct = others
@@ -46,18 +47,27 @@ internal sealed class RiskDescriber(Assessment assessment, DependencyTable table
             .ToList();
         var shown = distinct.DistinctBy(finding => finding.RuleId).Union(distinct.Take(MaxParts - 1)).Take(MaxParts).ToList();
         var omitted = others.Except(shown).ToList();
+        var omittedNames = GetUniqueNames(omitted, findings, finding => finding.NodeName);
         return head with
         {
             Others = all,
             Parts = [.. others.Intersect(shown).Select(finding => DescribeOne(finding, head))],
-            Omitted =
-                omitted.Count == 0 ? null : $"{omitted.Count} more: {FormatNames(omitted.Select(GetUniqueName).Distinct())}.",
+            Omitted = omitted.Count == 0 ? null : $"{omitted.Count} more: {FormatNames(omittedNames)}.",
         };
+    }
 
-        string GetUniqueName(Finding finding) =>
-            findings.Exists(other => other.NodeName == finding.NodeName && GetOwner(other) != GetOwner(finding))
-                ? $"{GetName(finding)} in {GetOwner(finding)}"
-                : GetName(finding);
+    /// <summary>Returns the distinct names of findings. A name includes its owner if another owner has a namesake in the block.</summary>
+    /// <param name="findings">The findings to name.</param>
+    /// <param name="block">The findings of the block.</param>
+    /// <param name="getKey">Returns what namesakes have in common.</param>
+    private IEnumerable<string> GetUniqueNames(List<Finding> findings, List<Finding> block, Func<Finding, string> getKey)
+    {
+        var owners = block.DistinctBy(finding => (getKey(finding), GetOwner(finding))).ToLookup(getKey, GetOwner);
+        var names =
+            from finding in findings
+            let owner = GetOwner(finding)
+            select owners[getKey(finding)].Any(other => other != owner) ? $"{GetName(finding)} in {owner}" : GetName(finding);
+        return names.Distinct();
     }
 
     private static string FormatNames(IEnumerable<string> names)
@@ -108,21 +118,17 @@ internal sealed class RiskDescriber(Assessment assessment, DependencyTable table
         var actions = findings.Select(FindingText.DescribeAction).Distinct().ToList();
         return new(
             findings,
-            $"{findings.Count} {clients} do not retry: {FormatNames(findings.Select(GetUniqueName).Distinct())}. {effect}",
+            $"{findings.Count} {clients} do not retry: {FormatNames(GetUniqueNames(findings, findings, GetName))}. {effect}",
             [.. findings.SelectMany(finding => FindingText.GetLines(finding).Take(1)).DistinctBy(line => line.At).Take(MaxParts)],
             [$"Fix: {(actions is [var only] ? only : "add retries, and repeat a write only if it was not sent.")}"]
         );
-
-        string GetUniqueName(Finding finding) =>
-            findings.Exists(other => GetName(other) == GetName(finding) && GetOwner(other) != GetOwner(finding))
-                ? $"{GetName(finding)} in {GetOwner(finding)}"
-                : GetName(finding);
     }
 
     /// <summary>Describes components whose only problem is that they run one instance in one sentence.</summary>
     private Risk DescribeSingleInstances(List<Finding> findings)
     {
         var namesakes = findings.ToLookup(finding => finding.NodeName);
+        var namesakesInTarget = findings.ToLookup(finding => (finding.NodeName, finding.TargetId));
         var effect = findings.Exists(finding => finding.Properties.ComponentKind?.IsStore() == true)
             ? "what uses it is down"
             : "it is down, and so are its callers";
@@ -141,11 +147,10 @@ internal sealed class RiskDescriber(Assessment assessment, DependencyTable table
         );
 
         string GetUniqueName(Finding finding) =>
-            namesakes[finding.NodeName].ToList() switch
+            (namesakes[finding.NodeName].Count(), namesakesInTarget[(finding.NodeName, finding.TargetId)].Count()) switch
             {
-                [_] => NameServer(GetName(finding), _rowsByFinding[finding.Fingerprint].FirstOrDefault()),
-                var same when same.Count(other => other.TargetId == finding.TargetId) == 1 =>
-                    $"{GetName(finding)} in {GetOwner(finding)}",
+                (1, _) => NameServer(GetName(finding), _rowsByFinding[finding.Fingerprint].FirstOrDefault()),
+                (_, 1) => $"{GetName(finding)} in {GetOwner(finding)}",
                 _ => $"'{finding.NodeId}'",
             };
     }
