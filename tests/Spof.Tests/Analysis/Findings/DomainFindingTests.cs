@@ -170,6 +170,27 @@ public sealed class DomainFindingTests
         );
     }
 
+    /// <summary>No unknown value changes a cut set here, so the best and the worst case have one solution.</summary>
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void A_service_survives_a_named_region_only_if_it_is_known_to_run_elsewhere_too(int instances, bool survives)
+    {
+        var finding = new SystemBuilder()
+            .AddDomain(FailureDomainKind.Region, "eu")
+            .AddComponent("web", 2, placements: CreatePlacement(FailureDomainKind.Region, ("eu", 2)))
+            .AddComponent("admin", instances, placements: CreateUnnamedPlacement(FailureDomainKind.Region, 1, 1))
+            .AddEntryPoint("web")
+            .AddEntryPoint("admin")
+            .Analyze()
+            .Findings.Single(f => f.NodeId == "domain:region/eu");
+
+        Assert.Equal(
+            (survives, !survives),
+            (finding.Survives.Contains("entry:admin"), finding.MayBeDown.Contains("entry:admin"))
+        );
+    }
+
     [Fact]
     public void Unconstrained_instances_give_one_note_per_component_for_all_domain_kinds()
     {

@@ -50,10 +50,7 @@ public sealed class OracleTests
     {
         var exact = new Dictionary<string, int>();
         var mayBeDown = 0;
-
-        // In this system, no unknown value changes a cut set, but a component may run in the region that fails.
-        const int UnknownRegionSeed = 774;
-        foreach (var seed in Enumerable.Range(0, Systems).Union([UnknownRegionSeed]))
+        for (var seed = 0; seed < Systems; seed++)
         {
             var target = RandomSystems.Create(seed);
             var assessment = AnalyzeSystem(target);
