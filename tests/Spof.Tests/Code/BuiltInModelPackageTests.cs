@@ -57,7 +57,7 @@ public sealed class BuiltInModelPackageTests(ITestOutputHelper output)
         Assert.True(problems.Count == 0, "Correct the models or UnmatchedModelNames.txt:\n" + string.Join('\n', problems));
     }
 
-    [Fact]
+    [LongFact]
     public void No_model_hides_a_remote_method()
     {
         var files = ListRestoredAssemblies()

@@ -17,7 +17,7 @@ public sealed class RealCodeTests
             ]
             : [];
 
-    [Fact]
+    [LongFact]
     public async Task Every_diagnostic_in_new_projects_has_a_verdict()
     {
         using var tree = await NewProjects.CreateAsync(TestContext.Current.CancellationToken);

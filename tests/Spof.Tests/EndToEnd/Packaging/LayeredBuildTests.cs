@@ -7,7 +7,7 @@ namespace Spof.EndToEnd.Tests.Packaging;
 [EndToEnd]
 public sealed class LayeredBuildTests(PackedPackage package) : PackageTestBase(package)
 {
-    [Fact]
+    [LongFact]
     public async Task A_host_without_a_solution_reports_its_libraries_and_follows_edits_in_each_project()
     {
         using var solution = new LayeredSolution(Package);

@@ -18,7 +18,7 @@ public sealed class BackgroundWorkTests
         }
         """;
 
-    [Fact]
+    [LongFact]
     public Task A_crash_is_confirmed_and_the_fix_prevents_it() => AssertFailsUntilFixedAsync(Loop, "SPOF5009", "crashed with");
 
     [LongFact]

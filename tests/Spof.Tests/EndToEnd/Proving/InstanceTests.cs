@@ -92,7 +92,7 @@ public sealed class InstanceTests
         Assert.Contains("One copy started, and the other crashed with \"System.IO.IOException", text, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task Only_a_passed_run_makes_the_second_instance_safe_and_only_until_the_code_changes()
     {
         using var shop = new ProofFolder(Harmless);
@@ -116,7 +116,7 @@ public sealed class InstanceTests
         Assert.StartsWith("Blocked", changed, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_health_check_that_calls_the_dependency_does_not_refute_the_claim_about_startup()
     {
         using var shop = new ProofFolder(
