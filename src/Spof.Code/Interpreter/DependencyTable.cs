@@ -489,12 +489,16 @@ internal sealed class DependencyTable
             ? [new(Add(CreateUndeclared(call.Connection.Server!, call.Site)), condition)]
             : [];
 
-    /// <summary>Returns the candidate that has the address, or else a copy of the first candidate with that address.</summary>
+    /// <summary>
+    /// Returns the candidate that has the address, or else a copy of the first candidate with that address. A constant counts as
+    /// the default of that candidate's address, unless <paramref name="isAnotherServer"/> is set.
+    /// </summary>
     private RemoteDependency RefineByAddress(
         IReadOnlyList<RemoteDependency> candidates,
         Value address,
         Server server,
-        SyntaxNode? site
+        SyntaxNode? site,
+        bool isAnotherServer = false
     )
     {
         if (candidates.FirstOrDefault(candidate => AddressValues.IsAddressOfDependency(candidate, address)) is { } match)
@@ -504,7 +508,8 @@ internal sealed class DependencyTable
 
         var template = candidates.Count > 0 ? candidates[0] : null;
         string[] names = address is Setting setting ? [setting.Key] : [.. AddressValues.GetHosts(address, server)];
-        if (template is not null && (names.Length == 0 || (address is not Setting && template.Addresses.Count > 0)))
+        var isDefault = address is not Setting && !isAnotherServer && template?.Addresses.Count > 0;
+        if (template is not null && (names.Length == 0 || isDefault))
         {
             return template;
         }
@@ -538,25 +543,24 @@ internal sealed class DependencyTable
     {
         var connection = call.Connection;
         var attributedDependencies = FindCalledBy(call.Site);
-        var hasBaseAddress =
-            AddressValues.Find(connection.Address).Count > 0
-            || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
+        var baseAddresses = AddressValues.Find(connection.Address);
+        var hasBaseAddress = baseAddresses.Count > 0 || connection.Candidates.Any(candidate => candidate.Addresses.Count > 0);
 
         var absoluteUrls = AddressValues.Find(call.Url).Where(url => IsAbsolute(url.Value)).ToList();
         if (absoluteUrls.Count > 0)
         {
             IReadOnlyList<RemoteDependency> candidates = [.. attributedDependencies, .. connection.Candidates];
             var urlTargets = absoluteUrls.Select(url => new DependencyTarget(
-                RefineByAddress(candidates, url.Value, connection.Server!, call.Site),
+                RefineByAddress(candidates, url.Value, connection.Server!, call.Site, OverridesBaseAddress(url.Value)),
                 url.Condition
             ));
             return [.. urlTargets, .. GetTargetsOfUnknownUrl(call.Url, call)];
         }
 
-        if (connection.ServiceType is null && AddressValues.Find(connection.Address) is [_, ..] addresses)
+        if (connection.ServiceType is null && baseAddresses.Count > 0)
         {
             IReadOnlyList<RemoteDependency> candidates = [.. connection.Candidates, .. attributedDependencies];
-            var baseAddressTargets = addresses.Select(address => new DependencyTarget(
+            var baseAddressTargets = baseAddresses.Select(address => new DependencyTarget(
                 RefineByAddress(candidates, address.Value, connection.Server!, connection.CreationCall?.NameSyntax ?? call.Site),
                 address.Condition
             ));
@@ -589,6 +593,14 @@ internal sealed class DependencyTable
             ?? (
                 !hasBaseAddress || attributedDependencies.Any(dependency => AddressValues.IsAddressOfDependency(dependency, url))
             );
+
+        // A constant beside a setting is the default of that setting.
+        bool OverridesBaseAddress(Value url) =>
+            baseAddresses.Count > 0
+            && !absoluteUrls.Exists(other => other.Value is Setting)
+            && !baseAddresses.Any(address => GetHosts(address.Value).Intersect(GetHosts(url)).Any());
+
+        IEnumerable<string> GetHosts(Value address) => AddressValues.GetHosts(address, connection.Server!);
     }
 
     /// <summary>One line of a generic helper can create several clients.</summary>

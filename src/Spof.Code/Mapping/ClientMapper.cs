@@ -9,8 +9,9 @@ namespace Spof.Code.Mapping;
 internal static class ClientMapper
 {
     /// <summary>
-    /// Returns one dependency for the client's base address and one for each other absolute address in its calls. The result is
-    /// empty for a client that is used only in development.
+    /// Returns one dependency for the client's base address and one for each other absolute address in its calls. Without a base
+    /// address, a call whose URL is unknown can go to any host, so such calls are another dependency. The result is empty for a
+    /// client that is used only in development.
     /// </summary>
     public static IEnumerable<MappedDependency> ToDependencies(ClientFact client, string assembly)
     {
@@ -32,8 +33,7 @@ internal static class ClientMapper
 
         var baseAddress = AddressMapper.ToCodeAddress(client.Address);
         var callsByOtherAddress = client
-            .Calls.Where(c => c.Address is not null)
-            .Select(c => (Call: c, Address: AddressMapper.ToCodeAddress(c.Address!)))
+            .Calls.Select(c => (Call: c, Address: AddressMapper.ToCodeAddress(c.GetEffectiveAddress(client))))
             .Where(c => !IsSameAddress(c.Address, baseAddress))
             .ToLookup(c => GetAddressKey(c.Address));
         var otherCalls = callsByOtherAddress.SelectMany(g => g.Select(c => c.Call)).ToHashSet();

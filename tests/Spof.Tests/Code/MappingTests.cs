@@ -54,6 +54,7 @@ public sealed class MappingTests
             Name = "Payments",
             Kind = ClientKind.Typed,
             Address = address,
+            HasBaseAddress = true,
             Resilience = resilience,
             Location = CreateLocation("stripe"),
             Calls = calls,

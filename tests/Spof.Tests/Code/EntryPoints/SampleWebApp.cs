@@ -94,7 +94,7 @@ internal static class SampleWebApp
     {
         var names = project.Dependencies.ToDictionary(
             d => d.Id,
-            d => d.Address.Key?.Split(':')[^1] ?? d.Address.Endpoints[0].Host
+            d => d.Address.Key?.Split(':')[^1] ?? d.Address.Endpoints.FirstOrDefault()?.Host ?? "unknown"
         );
         return string.Join(
             '\n',
