@@ -320,8 +320,10 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
         var scopeQualifier = mayBeProtected ? " in this project" : "";
         var dependencyKind = client.IsGrpc ? "grpc" : "http";
         var readsOnly = client.Calls.All(c => !c.IsUnsafeHttpMethod) ? "true" : "false";
+        var destinations =
+            destination != UnknownService && CallsSeveralAddresses(client) ? $"{destination} and others" : destination;
 
-        var finding = CreateFinding(client.Location, fix, GetDisplayName(client), destination, scopeQualifier, action)
+        var finding = CreateFinding(client.Location, fix, GetDisplayName(client), destinations, scopeQualifier, action)
             .WithAdditionalLocations(
                 client.ExternalRegistration is { } registration ? [registration, call.Location] : [call.Location]
             )
@@ -335,6 +337,15 @@ internal sealed class UnprotectedClientRule() : FactRule(Rule)
             ? DescribeMissedException(finding, call, destination, statement)
             : finding.WithHostCaveat("the program that uses this library may add resilience", mayBeProtected);
     }
+
+    /// <summary>A finding covers all calls of its client, so its message must not suggest that they go to one host.</summary>
+    private static bool CallsSeveralAddresses(ClientFact client) =>
+        client
+            .Calls.Select(call => call.GetEffectiveAddress(client))
+            .Select(address => address.Key ?? ClientAddresses.GetConstantHost(address))
+            .OfType<string>()
+            .Distinct(StringComparer.OrdinalIgnoreCase)
+            .Count() > 1;
 
     /// <summary>The code has a fallback, so the problem is its handler and not the lack of retries.</summary>
     private static RuleFinding DescribeMissedException(

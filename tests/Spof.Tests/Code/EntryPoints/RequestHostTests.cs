@@ -1,3 +1,5 @@
+using Spof.Code.Tests.Harness;
+
 namespace Spof.Code.Tests.EntryPoints;
 
 /// <summary>Tests which host a request goes to if one client calls several.</summary>
@@ -50,4 +52,31 @@ public class RequestHostTests
                 Downloads
             )
         );
+
+    [Theory]
+    [InlineData("api.stripe.com", "calls 'api.stripe.com' without")]
+    [InlineData("api.github.com", "calls 'api.stripe.com' and others without")]
+    public async Task A_finding_about_a_client_says_whether_it_calls_other_hosts(string secondHost, string expected)
+    {
+        using var repository = new Repository()
+            .AddFile(
+                "Shop.csproj",
+                """<Project Sdk="Microsoft.NET.Sdk.Web"><PropertyGroup><TargetFramework>net11.0</TargetFramework><ImplicitUsings>enable</ImplicitUsings></PropertyGroup></Project>"""
+            )
+            .AddFile(
+                "Program.cs",
+                $"""
+                var builder = WebApplication.CreateBuilder(args);
+                builder.Services.AddHttpClient("Shared");
+                var app = builder.Build();
+                app.MapGet("/a", (IHttpClientFactory all) => all.CreateClient("Shared").GetStringAsync("https://api.stripe.com/a"));
+                app.MapGet("/b", (IHttpClientFactory all) => all.CreateClient("Shared").GetStringAsync("https://{secondHost}/b"));
+                app.Run();
+                """
+            );
+
+        var finding = Assert.Single((await repository.ReadAsync()).Findings, finding => finding.RuleId == "SPOF3001");
+
+        Assert.Contains(expected, finding.Message, StringComparison.Ordinal);
+    }
 }
