@@ -75,6 +75,9 @@ public sealed class StaleDnsRuleTests
         "static readonly HttpClient Client = new HttpClient(); public Task<string> Get() => Client.GetStringAsync(\"http://139.180.190.185/\");"
     )]
     [InlineData(
+        "static readonly HttpClient Client = [|new HttpClient()|]; public Task<string> Get() => Client.GetStringAsync(\"http://139.180.190.185/\"); public Task<string> Other(string url) => Client.GetStringAsync(url);"
+    )]
+    [InlineData(
         "static readonly HttpClient Client = [|new HttpClient()|]; public Task<string> Get() => Client.GetStringAsync(\"http://139.180.190.185/\"); public Task<string> Other() => Client.GetStringAsync(\"http://prices/\");"
     )]
     [InlineData(

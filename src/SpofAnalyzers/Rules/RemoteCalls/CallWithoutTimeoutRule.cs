@@ -142,7 +142,7 @@ internal sealed class CallWithoutTimeoutRule() : OperationRule(Rule)
                     .WithAdditionalLocations(call.Location)
                     .WithProperty(FindingKeys.DependencyKind, "http")
                     .WithClient(client.Name, client.Id)
-                    .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key);
+                    .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key);
             }
         }
 

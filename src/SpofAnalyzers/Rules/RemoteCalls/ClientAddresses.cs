@@ -5,6 +5,13 @@ namespace SpofAnalyzers.Rules;
 /// <summary>Classifies the address of a client by how DNS and service discovery resolve it.</summary>
 internal static class ClientAddresses
 {
+    /// <summary>Returns the client's base address and the address of each call. An address can be unknown; there is at least one.</summary>
+    public static IEnumerable<AddressFact> GetAll(ClientFact client)
+    {
+        var addressesOfCalls = client.Calls.Select(call => call.GetEffectiveAddress(client));
+        return client.HasBaseAddress || client.Calls.Count == 0 ? addressesOfCalls.Prepend(client.Address) : addressesOfCalls;
+    }
+
     /// <summary>
     /// Returns true if the address has a constant host that service discovery does not replace, such as a public name or an IP
     /// address.
@@ -19,24 +26,16 @@ internal static class ClientAddresses
                 or HostClass.PublicIp
                 or HostClass.Loopback;
 
-    /// <summary>Returns true if every known address of the client is an IP address or loopback, so DNS is not used.</summary>
-    public static bool UsesOnlyIpOrLoopbackAddresses(ClientFact client, FactContext context)
-    {
-        var addresses = client.Calls.Select(c => c.Address).OfType<AddressFact>().ToList();
-        if (client.HasBaseAddress || client.Calls.Any(c => c.Address is null))
-        {
-            addresses.Add(client.Address);
-        }
-
-        return addresses.Count > 0
-            && addresses.TrueForAll(a =>
+    /// <summary>Returns true if every address of the client is an IP address or loopback, so DNS is not used.</summary>
+    public static bool UsesOnlyIpOrLoopbackAddresses(ClientFact client, FactContext context) =>
+        GetAll(client)
+            .All(a =>
                 GetConstantHost(a) is { } host
                 && HostClassifier.Classify(host, context.Options.Hosts).Class
                     is HostClass.PrivateIp
                         or HostClass.PublicIp
                         or HostClass.Loopback
             );
-    }
 
     /// <summary>Returns true if the address is a service name that service discovery or the platform resolves.</summary>
     public static bool IsLogicalServiceName(AddressFact address) => address.Source == AddressSource.ServiceDiscovery;

@@ -144,7 +144,7 @@ internal sealed class MissingFallbackRule() : OperationRule(Rule)
             .WithAdditionalLocations(call.Location)
             .WithProperty(FindingKeys.DependencyKind, "http")
             .WithClient(client.Name, client.Id)
-            .WithProperty(FindingKeys.ConfigurationKey, client.Address.Key)
+            .WithProperty(FindingKeys.ConfigurationKey, call.GetEffectiveAddress(client).Key)
             .WithProperty(FindingKeys.Host, destination.Host)
             .WithProperty(FindingKeys.VendorCategory, destination.Category);
 

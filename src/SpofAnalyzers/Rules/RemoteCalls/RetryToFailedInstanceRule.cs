@@ -61,7 +61,12 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
 
     private RuleFinding? AnalyzeClientHandler(ClientFact client, HandlerStep handler, FactContext context)
     {
-        if (!handler.ResendsRequests || client.HedgingRoutes is not null || ClientAddresses.IsFixedHost(client.Address, context))
+        var addresses = ClientAddresses.GetAll(client);
+        if (
+            !handler.ResendsRequests
+            || client.HedgingRoutes is not null
+            || addresses.All(a => ClientAddresses.IsFixedHost(a, context))
+        )
         {
             return null;
         }
@@ -88,7 +93,7 @@ internal sealed class RetryToFailedInstanceRule() : OperationRule(Rule)
 
         return CreateHandlerOrderFinding(handler, defaultDiscovery, " in the client defaults", client) with
         {
-            Caveat = ClientAddresses.IsLogicalServiceName(client.Address)
+            Caveat = addresses.Any(ClientAddresses.IsLogicalServiceName)
                 ? null
                 : "the client is not known to use service discovery",
         };
