@@ -26,7 +26,7 @@ internal static class BuildTemplates
               <ItemGroup>
                 <PackageVersion Include="Microsoft.Extensions.Http.Resilience" Version="11.1.0" />
                 <PackageVersion Include="Npgsql.EntityFrameworkCore.PostgreSQL" Version="11.0.0" />
-                <PackageVersion Include="StackExchange.Redis" Version="3.6.0" />
+                <PackageVersion Include="StackExchange.Redis" Version="4.0.39" />
             {string.Join(
                 '\n',
                 analyzers.Select(a => $"""    <GlobalPackageReference Include="{a.Id}" Version="{a.Version}" />""")
