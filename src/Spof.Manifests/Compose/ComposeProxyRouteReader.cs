@@ -21,11 +21,12 @@ internal sealed class ComposeProxyRouteReader(
     public ProxyRoutes ReadRoutes(ComposeService service, ContainerView container)
     {
         var missingConfigurationUnknowns = ReportMissingConfiguration(service);
+        var gatewayRoutes = service.Build.Declaration is { } build
+            ? _gateways.ReadRoutes(container, build)
+            : _gateways.ReadRoutes(container);
         var routeSets = _proxies
             .Read(container, containers)
-            .Append(
-                service.Build.Declaration is null ? _gateways.ReadRoutes(container) ?? ProxyRoutes.None : ReadYarpRoutes(service)
-            )
+            .Append(gatewayRoutes ?? ProxyRoutes.None)
             .Where(r => !r.Routes.IsEmpty || !r.Gaps.IsEmpty || !r.SelfServedPorts.IsEmpty)
             .ToList();
         if (routeSets.Count == 0)
@@ -70,26 +71,6 @@ internal sealed class ComposeProxyRouteReader(
         }
 
         return unknowns.ToImmutable();
-    }
-
-    /// <summary>Reads the routes of a YARP gateway from the appsettings files of the project that is built.</summary>
-    private ProxyRoutes ReadYarpRoutes(ComposeService service)
-    {
-        if (parsers.OfType<YarpConfigParser>().FirstOrDefault() is not { } parser || service.Build.Declaration is not { } build)
-        {
-            return ProxyRoutes.None;
-        }
-
-        var folders = build
-            .ProjectFiles.Append(build.Dockerfile)
-            .Select(RepositoryPath.GetFolder)
-            .Distinct(StringComparer.Ordinal);
-        return folders
-            .Select(f =>
-                YarpProjectReader.Read(f, parser, context.ProjectName, service.Id, service.Environment.Find, context.ScanContext)
-            )
-            .FirstOrDefault(r => r is not null)
-            ?? ProxyRoutes.None;
     }
 
     private ProxyRoutes InferRoutesWithoutConfiguration(ComposeService service, ContainerView container)

@@ -46,6 +46,19 @@ internal sealed partial class ImageBuildFinder(ManifestScanContext scanContext)
             .Concat(BuildConfigReader.ReadAll(scanContext.Files))
             .OfType<ImageBuildRequest>();
 
+    /// <summary>Returns what a request builds, without the name of the image; null if its Dockerfile is not found.</summary>
+    public ImageBuild? ReadBuild(ImageBuildRequest request)
+    {
+        var context = FindContext(request);
+        if (FindDockerfile(request, context) is not { } path)
+        {
+            return null;
+        }
+
+        var evidence = new Evidence(EvidenceLayer.Manifest, request.At, $"builds {path}");
+        return ReadDockerfile(path, context, request.Target, ParseArguments(request, evidence), evidence);
+    }
+
     /// <summary>Returns the configuration files that a build copies into an image without .NET.</summary>
     public IReadOnlyList<IncludedConfig> ListCopiedFiles(ImageBuildRequest request)
     {
@@ -99,10 +112,7 @@ internal sealed partial class ImageBuildFinder(ManifestScanContext scanContext)
             return [];
         }
 
-        var evidence = new Evidence(EvidenceLayer.Manifest, request.At, $"builds {path}");
-        return ReadDockerfile(path, context, request.Target, ParseArguments(request, evidence), evidence) is { } build
-            ? images.DefaultIfEmpty("").Select(image => build with { Image = image })
-            : [];
+        return ReadBuild(request) is { } build ? images.DefaultIfEmpty("").Select(image => build with { Image = image }) : [];
     }
 
     private string? FindDockerfile(ImageBuildRequest request, string context)

@@ -5,13 +5,14 @@ using Spof.Manifests.Scanning;
 
 namespace Spof.Manifests.Releases;
 
-/// <summary>Finds the proxy configuration in an image that a manifest only names, and that another file builds.</summary>
+/// <summary>Finds the proxy configuration or the gateway project in an image that a manifest only names, and that another file builds.</summary>
 internal sealed class ProxyImageIndex(ManifestScanContext scanContext)
 {
     private const int MaxBuildsPerImage = 50;
 
     private readonly ImageBuildFinder _builds = new(scanContext);
     private readonly Dictionary<string, IReadOnlyList<IncludedConfig>> _filesByImage = [];
+    private readonly Dictionary<string, BuildDeclaration?> _buildsByImage = [];
 
     private ILookup<string, (string Image, ImageBuildRequest Request)> ReleasedImages =>
         field ??= IndexByName(_builds.ListRequests());
@@ -22,7 +23,7 @@ internal sealed class ProxyImageIndex(ManifestScanContext scanContext)
     /// <summary>Returns the files of a proxy's image that no mount hides; none for any other image, or if its builds disagree.</summary>
     public List<IncludedConfig> FindFiles(string? image, IEnumerable<string> mountPaths)
     {
-        if (image is null || ProductImages.IsOfficialImage(image) || ImageBuild.GetPath(image) is not { Length: > 0 } path)
+        if (GetOwnPath(image) is not { } path)
         {
             return [];
         }
@@ -34,6 +35,31 @@ internal sealed class ProxyImageIndex(ManifestScanContext scanContext)
 
         return [.. files.Where(file => !mountPaths.Any(mount => IsInside(file.FileName, mount)))];
     }
+
+    /// <summary>Returns the build of an image; null if there is none, its builds disagree, or it holds several programs.</summary>
+    public BuildDeclaration? FindBuild(string? image)
+    {
+        if (GetOwnPath(image) is not { } path)
+        {
+            return null;
+        }
+
+        if (!_buildsByImage.TryGetValue(path, out var build))
+        {
+            var variants = FindRequests(path)
+                .Select(request => _builds.ReadBuild(request)?.Build)
+                .DistinctBy(variant => (variant?.Dockerfile, string.Join('\n', variant?.ProjectFiles ?? [])));
+            _buildsByImage[path] = build = variants.ToList() is [{ ProjectFiles.Length: <= 1 } only] ? only : null;
+        }
+
+        return build;
+    }
+
+    /// <summary>Returns the path of an image that the repository may build; otherwise, null.</summary>
+    private static string? GetOwnPath(string? image) =>
+        image is not null && !ProductImages.IsOfficialImage(image) && ImageBuild.GetPath(image) is { Length: > 0 } path
+            ? path
+            : null;
 
     private static bool IsInside(string path, string folder) =>
         $"{path}/".StartsWith(folder.TrimEnd('/') + "/", StringComparison.Ordinal);
@@ -58,16 +84,19 @@ internal sealed class ProxyImageIndex(ManifestScanContext scanContext)
 
     private IReadOnlyList<IncludedConfig> ReadFiles(string image)
     {
-        // A Compose file may build the image with the configuration for development, so a pipeline takes precedence.
-        var requests = FindRequests(ReleasedImages) is [_, ..] released ? released : FindRequests(ComposeImages);
-        var variants = requests
+        var variants = FindRequests(image)
             .Select(_builds.ListCopiedFiles)
             .DistinctBy(files => string.Join('\n', files.Select(file => file.Origin.Path)));
-        return requests.Count <= MaxBuildsPerImage && variants.ToList() is [var only] && only.Any(IsProxyConfiguration)
-            ? only
-            : [];
+        return variants.ToList() is [var only] && only.Any(IsProxyConfiguration) ? only : [];
+    }
 
-        List<ImageBuildRequest> FindRequests(ILookup<string, (string Image, ImageBuildRequest Request)> builds) =>
+    private List<ImageBuildRequest> FindRequests(string image)
+    {
+        // A Compose file may build the image with the configuration for development, so a pipeline takes precedence.
+        var requests = FindIn(ReleasedImages) is [_, ..] released ? released : FindIn(ComposeImages);
+        return requests.Count <= MaxBuildsPerImage ? requests : [];
+
+        List<ImageBuildRequest> FindIn(ILookup<string, (string Image, ImageBuildRequest Request)> builds) =>
             [
                 .. builds[ImageName.GetShortName(image)]
                     .Where(build => IsSameImage(image, build.Image))

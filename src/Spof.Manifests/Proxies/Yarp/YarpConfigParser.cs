@@ -10,33 +10,51 @@ internal sealed class YarpConfigParser : IProxyConfigParser
 {
     public string Format => "yarp";
 
-    public bool CanParse(string fileName, string text) =>
-        fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
-        && Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], key =>
-            text.Contains($"\"{key}\"", StringComparison.Ordinal)
-        )
-        && text.Contains("\"Clusters\"", StringComparison.Ordinal);
+    public bool CanParse(string fileName, string text)
+    {
+        return fileName.EndsWith(".json", StringComparison.OrdinalIgnoreCase) && (HasClusters() || HasRoutes());
 
-    public ProxyRoutes Parse(ProxyConfigSource source)
+        bool HasClusters() => Array.Exists(["ReverseProxy", "Destinations", "HealthCheck"], HasKey) && HasKey("Clusters");
+
+        bool HasRoutes() => Array.TrueForAll(["ClusterId", "Routes", "Match"], HasKey);
+
+        bool HasKey(string key) => text.Contains($"\"{key}\"", StringComparison.Ordinal);
+    }
+
+    public ProxyRoutes Parse(ProxyConfigSource source) => Parse(source, laterFiles: []);
+
+    /// <summary>Parses the routes of a file together with the files that add to its settings or replace them.</summary>
+    public ProxyRoutes Parse(ProxyConfigSource source, IEnumerable<IncludedConfig> laterFiles)
     {
         var collector = new RouteCollector(source);
-        // .NET configuration files can contain comments, which the YAML parser does not accept.
-        var yaml = YamlReader.Read(source.Origin.Path, JsonComments.ReplaceWithSpaces(source.Text));
-        foreach (var error in yaml.Errors)
+        var documents = new List<YamlNode>();
+        foreach (var file in laterFiles.Prepend(new(source.FileName, source.Text, source.Origin)))
         {
-            collector.AddGap(new Gap(source.Origin.OffsetBy(error.At.Line, error.At.Column), error.Message, GapKind.Error));
+            // .NET configuration files can contain comments, which the YAML parser does not accept.
+            var yaml = YamlReader.Read(file.Origin.Path, JsonComments.ReplaceWithSpaces(file.Text));
+            documents.AddRange(yaml.Documents);
+            foreach (var error in yaml.Errors)
+            {
+                collector.AddGap(new Gap(GetPosition(error.At, collector), error.Message, GapKind.Error));
+            }
         }
 
-        foreach (var document in yaml.Documents)
+        var sections = documents.Count == 0 ? [] : documents.Aggregate(SettingsMerger.Merge).Entries;
+        foreach (var (name, _, section) in sections.Where(entry => IsProxySection(entry.Value)))
         {
-            foreach (var (name, _, section) in document.Entries.Where(e => FindChild(e.Value, "Clusters") is not null))
-            {
-                ReadRoutes(name, section, collector);
-            }
+            ReadRoutes(name, section, collector);
         }
 
         return collector.ToRoutes();
     }
+
+    private static bool IsProxySection(YamlNode section) =>
+        FindChild(section, "Clusters") is not null
+        || FindChild(section, "Routes")?.Entries.Any(route => FindChild(route.Value, "ClusterId") is not null) == true;
+
+    /// <summary>The text of the first file may be a part of a manifest. Later files are always whole.</summary>
+    private static SourcePosition GetPosition(SourcePosition at, RouteCollector collector) =>
+        at.Path == collector.Source.Origin.Path ? collector.Source.Origin.OffsetBy(at.Line, at.Column) : at;
 
     private static void ReadRoutes(string sectionName, YamlNode section, RouteCollector collector)
     {
@@ -46,7 +64,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
             var match = FindChild(route, "Match");
             var hosts = match is null ? null : FindChild(match, "Hosts");
             var host = hosts?.Items.Count == 1 ? hosts.Items[0].Text : null;
-            var position = collector.Source.Origin.OffsetBy(route.Line, route.Column);
+            var position = GetPosition(route.At, collector);
             var backends = new List<BackendDeclaration>();
             string? unknownReason;
             Resilience? resilience = null;
@@ -170,10 +188,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         }
 
         double? seconds = TimeSpan.TryParse(timeout.Text, CultureInfo.InvariantCulture, out var time) ? time.TotalSeconds : null;
-        var evidence = ProxyResilience.CreateEvidence(
-            collector.Source.Origin.OffsetBy(timeout.Line, timeout.Column),
-            $"{name} {timeout.Text}"
-        );
+        var evidence = ProxyResilience.CreateEvidence(GetPosition(timeout.At, collector), $"{name} {timeout.Text}");
         return ProxyResilience.Create(seconds, attempts: 1, defaultTimeoutName: null, [evidence]);
     }
 
@@ -190,8 +205,7 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         {
             var address = FindChild(destination, "Address");
             var addressOverride = collector.Source.GetEnvironmentVariable($"{prefix}__Destinations__{name}__Address");
-            var node = address ?? destination;
-            var at = collector.Source.Origin.OffsetBy(node.Line, node.Column);
+            var at = GetPosition((address ?? destination).At, collector);
             if (collector.CreateBackend(addressOverride?.Text ?? address?.Text ?? "", isBackup: false, at) is { } backend)
             {
                 backends.Add(addressOverride is null ? backend : backend with { At = addressOverride.At });

@@ -4,8 +4,8 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Proxies.Yarp;
 
 /// <summary>
-/// Finds the workloads that are YARP gateways. A workload is one if its image is named after a project whose settings contain
-/// routes, ignoring case and punctuation.
+/// Finds the workloads that are YARP gateways. A workload is one if its image is built from a project whose settings contain
+/// routes, or else is named after such a project, ignoring case and punctuation.
 /// </summary>
 internal sealed class YarpGatewayFinder
 {
@@ -19,7 +19,8 @@ internal sealed class YarpGatewayFinder
         _parser = parsers.OfType<YarpConfigParser>().FirstOrDefault();
         var foldersWithRoutes = scanContext
             .Files.Paths.Where(p =>
-                RepositoryPath.GetFileName(p) == "appsettings.json"
+                p.EndsWith(".json", StringComparison.Ordinal)
+                && RepositoryPath.GetFileName(p).StartsWith("appsettings.", StringComparison.Ordinal)
                 && scanContext.Files.Open(p) is { } file
                 && _parser?.CanParse(p, file.Text) == true
             )
@@ -38,23 +39,42 @@ internal sealed class YarpGatewayFinder
             .ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
     }
 
-    /// <summary>Returns the routes of a gateway container, or null unless its image name matches exactly one project.</summary>
+    /// <summary>Returns the routes of a container that only names its image, or null if it is not known to be a gateway.</summary>
     public ProxyRoutes? ReadRoutes(ContainerView container)
     {
-        if (_foldersByName.Count == 0 || _foldersByName[NormalizeName(container.ImageName)].ToList() is not [var folder])
+        if (_foldersByName.Count == 0)
         {
             return null;
         }
 
-        return YarpProjectReader.Read(
-            folder,
-            _parser!,
-            container.Scope,
-            container.WorkloadId,
-            container.FindVariable,
-            _scanContext
-        );
+        if (_scanContext.ProxyImages.FindBuild(container.Image) is { } build && ReadRoutes(container, build) is { } routes)
+        {
+            return routes;
+        }
+
+        return _foldersByName[NormalizeName(container.ImageName)].ToList() is [var folder] ? ReadFolder(container, folder) : null;
     }
+
+    /// <summary>Returns the routes of the project that a build puts into a container, or null if it is not a gateway.</summary>
+    public ProxyRoutes? ReadRoutes(ContainerView container, BuildDeclaration build) =>
+        build
+            .ProjectFiles.Append(build.Dockerfile)
+            .Select(RepositoryPath.GetFolder)
+            .Distinct(StringComparer.Ordinal)
+            .Select(folder => ReadFolder(container, folder))
+            .FirstOrDefault(routes => routes is not null);
+
+    private ProxyRoutes? ReadFolder(ContainerView container, string folder) =>
+        _parser is null
+            ? null
+            : YarpProjectReader.Read(
+                folder,
+                _parser,
+                container.Scope,
+                container.WorkloadId,
+                container.FindVariable,
+                _scanContext
+            );
 
     private static string NormalizeName(string name) => string.Concat(name.Where(char.IsLetterOrDigit)).ToLowerInvariant();
 }

@@ -24,35 +24,25 @@ internal static class YarpProjectReader
         ManifestScanContext scanContext
     )
     {
-        var path = RepositoryPath.Join(folder, "appsettings.json");
-        if (scanContext.Files.Open(path) is not { } file || !parser.CanParse(path, file.Text))
+        var environment = GetKnownValue("ASPNETCORE_ENVIRONMENT") ?? GetKnownValue("DOTNET_ENVIRONMENT") ?? "Production";
+        List<IncludedConfig> files =
+        [
+            .. from name in new[] { "appsettings.json", $"appsettings.{environment}.json" }
+            let file = scanContext.Files.Open(RepositoryPath.Join(folder, name))
+            where file is not null && parser.CanParse(file.Path, file.Text)
+            select new IncludedConfig(file.Path, file.Text, file.Start),
+        ];
+        if (files is not [var first, .. var later])
         {
             return null;
         }
 
-        scanContext.AddInput(path, parser.Format);
-        var overlay = ReadEnvironmentOverrides(folder, parser, getVariable, scanContext);
-        return parser.Parse(
-            new ProxyConfigSource(path, file.Text, file.Start, scope, workloadId)
-            {
-                GetEnvironmentVariable = name => getVariable(name) ?? overlay.GetValueOrDefault(name),
-            }
-        );
-    }
-
-    /// <summary>Reads the overrides in <c>appsettings.{Environment}.json</c> as the equivalent environment variables.</summary>
-    private static IReadOnlyDictionary<string, EnvVariable> ReadEnvironmentOverrides(
-        string folder,
-        YarpConfigParser parser,
-        Func<string, EnvVariable?> getVariable,
-        ManifestScanContext scanContext
-    )
-    {
-        var environment = GetKnownValue("ASPNETCORE_ENVIRONMENT") ?? GetKnownValue("DOTNET_ENVIRONMENT") ?? "Production";
-        var path = RepositoryPath.Join(folder, $"appsettings.{environment}.json");
-        return scanContext.Files.Open(path) is { } file && parser.CanParse(path, file.Text)
-            ? YarpSettingsConverter.ToEnvironmentVariables(file.Path, file.Text)
-            : ImmutableDictionary<string, EnvVariable>.Empty;
+        scanContext.AddInput(first.FileName, parser.Format);
+        var source = new ProxyConfigSource(first.FileName, first.Text, first.Origin, scope, workloadId)
+        {
+            GetEnvironmentVariable = getVariable,
+        };
+        return parser.Parse(source, later);
 
         string? GetKnownValue(string name) => getVariable(name) is { UnknownReason: null } variable ? variable.Text : null;
     }

@@ -16,6 +16,28 @@ public sealed class GatewayScanTests : IDisposable
                 paths: [{ path: /, pathType: Prefix, backend: { service: { name: gw, port: { number: 80 } } } }]
         """;
 
+    private const string Routes = """ "Routes": { "track": { "ClusterId": "tracking", "Match": { "Path": "/track" } } } """;
+
+    private const string Clusters = """
+        "Clusters": { "tracking": { "Destinations": { "d": { "Address": "http://tracking:8080/" } } } }
+        """;
+
+    private const string EmptyCluster = """ "Clusters": { "Tracking": { "Destinations": { } } } """;
+
+    private const string ComposeBuild = """
+        services:
+          front: { image: acme/front-door, build: { context: ., dockerfile: Gw/Dockerfile } }
+        """;
+
+    private const string PipelineBuild = """
+        on: push
+        jobs:
+          image:
+            runs-on: ubuntu-latest
+            steps:
+              - run: docker build -t acme/front-door -f Gw/Dockerfile .
+        """;
+
     private readonly TemporaryFolder _folder = new();
 
     public GatewayScanTests() =>
@@ -140,6 +162,53 @@ public sealed class GatewayScanTests : IDisposable
         Assert.Contains("ERROR  tracking", text, StringComparison.Ordinal);
         Assert.DoesNotContain("No caller found for tracking", text, StringComparison.Ordinal);
         Assert.Equal(["down " + name], await GetGatewayRoutesAsync("tracking"));
+    }
+
+    [Theory]
+    [InlineData(Routes, Clusters, "Production", "down")]
+    [InlineData(Clusters, Routes, "Production", "down")]
+    [InlineData("", Routes + "," + Clusters, "Production", "down")]
+    [InlineData(Routes + "," + EmptyCluster, Clusters, "Production", "down")]
+    [InlineData(Routes, Clusters, "Development", "unknown")]
+    public async Task The_file_of_the_environment_adds_to_the_settings_of_a_gateway(
+        string baseSettings,
+        string addedSettings,
+        string environment,
+        string state
+    )
+    {
+        WriteYarpProject("/unused");
+        _folder
+            .WithFile("Gw/appsettings.json", $$"""{ "ReverseProxy": { {{baseSettings}} } }""")
+            .WithFile($"Gw/appsettings.{environment}.json", $$"""{ "reverseProxy": { {{addedSettings}} } }""")
+            .WithFile("k8s/gw.yaml", CreateWorkload("gw", "acme/gw:1", 2, 8080))
+            .WithFile("k8s/ingress.yaml", Ingress);
+
+        Assert.Equal([state + " x.acme.io/track"], await GetGatewayRoutesAsync("tracking"));
+    }
+
+    [Theory]
+    [InlineData("compose.yaml", ComposeBuild, "acme/front-door:1", true)]
+    [InlineData(".github/workflows/image.yml", PipelineBuild, "acme/front-door:1", true)]
+    [InlineData(".github/workflows/image.yml", PipelineBuild, "acme/back-door:1", false)]
+    public async Task A_gateway_is_found_by_the_build_of_its_image(string path, string build, string image, bool isGateway)
+    {
+        WriteYarpProject("/track");
+        _folder
+            .WithFile(
+                "Gw/Dockerfile",
+                """
+                FROM mcr.microsoft.com/dotnet/sdk:11.0
+                COPY . .
+                RUN dotnet publish Gw/Gw.csproj -o /app
+                ENTRYPOINT ["dotnet", "/app/Gw.dll"]
+                """
+            )
+            .WithFile(path, build)
+            .WithFile("k8s/gw.yaml", CreateWorkload("gw", image, 2, 8080))
+            .WithFile("k8s/ingress.yaml", Ingress);
+
+        Assert.Equal(isGateway, (await GetGatewayRoutesAsync("tracking")).Contains("down x.acme.io/track"));
     }
 
     [Fact]
