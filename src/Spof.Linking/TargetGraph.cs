@@ -322,7 +322,8 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
                 .. _unlinked
                     .Values.OrderBy(u => u.From, StringComparer.Ordinal)
                     .ThenBy(u => u.Text, StringComparer.Ordinal)
-                    .ThenBy(u => u.Technology, StringComparer.Ordinal),
+                    .ThenBy(u => u.Technology, StringComparer.Ordinal)
+                    .ThenBy(u => u.Key, StringComparer.Ordinal),
             ],
             Unknowns = [.. _unknowns],
             Unreached = unreached,
@@ -349,9 +350,17 @@ internal sealed class TargetGraph(TargetDeclaration declaration)
     }
 }
 
-/// <summary>Identifies an unresolved address. The same host name with two protocols yields two keys.</summary>
-internal readonly record struct UnlinkedEndpointKey(string From, string Text, string? Technology)
+/// <summary>
+/// Identifies an unresolved address. The same host name with two protocols yields two keys, and so does one client that reads
+/// its addresses from two settings.
+/// </summary>
+internal readonly record struct UnlinkedEndpointKey(string From, string Text, string? Technology, string? Setting = null)
 {
     public static UnlinkedEndpointKey FromEndpoint(UnlinkedEndpoint endpoint) =>
-        new(endpoint.From, endpoint.Text, endpoint.Technology);
+        new(
+            endpoint.From,
+            endpoint.Text,
+            endpoint.Technology,
+            endpoint.IsNamedAfterClient ? endpoint.Key?.ToUpperInvariant() : null
+        );
 }

@@ -448,17 +448,16 @@ internal sealed class CodeEdges(TargetGraph graph, AddressLinker linker)
         var address = dependency.Address;
         var reason = DescribeUnresolvedAddress(address, setting);
         graph.CountEndpoint(resolved: false);
-        graph.AddUnlinkedClient(new(component.Id, dependency.Name, dependency.Technology), dependency);
-        graph.AddUnlinkedEndpoint(
-            new UnlinkedEndpoint(dependency.Name, reason, component.Id, Candidates: [], chain)
-            {
-                Kind = ComponentClassifier.GetExpectedKind(dependency.Technology),
-                Technology = dependency.Technology,
-                Key = address.Key,
-                IsNamedAfterClient = true,
-                IsSoft = IsSoft(dependency),
-            }
-        );
+        var endpoint = new UnlinkedEndpoint(dependency.Name, reason, component.Id, Candidates: [], chain)
+        {
+            Kind = ComponentClassifier.GetExpectedKind(dependency.Technology),
+            Technology = dependency.Technology,
+            Key = address.Key,
+            IsNamedAfterClient = true,
+            IsSoft = IsSoft(dependency),
+        };
+        graph.AddUnlinkedClient(UnlinkedEndpointKey.FromEndpoint(endpoint), dependency);
+        graph.AddUnlinkedEndpoint(endpoint);
     }
 
     private static string DescribeUnresolvedAddress(CodeAddress address, Setting? setting)
