@@ -624,6 +624,7 @@ internal sealed class CodeAnalysisRun
             UsesQuorumQueues = project.EntryPointAnalysis.UsesQuorumQueues,
             AffinityEndpoint = project.Facts.AffinityEndpoint,
             ProcessLocalUses = project.ProcessLocalUses,
+            ReverseProxy = project.EntryPointAnalysis.ReverseProxy,
             OwnEndpoint = project.EntryPointAnalysis.OwnEndpoint,
             Configuration = project.Configuration.Files,
             VariablePrefixes = project.VariablePrefixes,

@@ -109,7 +109,7 @@ internal sealed class TargetLinker(
         ProxiedCalls.AddProxiedCalls(graph);
         PoolerEdges.AddPoolerEdges(graph);
         SharedHostAnalysis.AddPlacementsForAlternatives(graph);
-        AddUnknownProxyRoutes(graph);
+        UnreadProxies.AddUnknownBackends(graph);
         StartupOrderEdges.AddStartupOrderEdges(graph);
         TrafficEdges.AddTrafficEdges(graph);
         linker.Ports.AddFailedChecks();
@@ -137,28 +137,6 @@ internal sealed class TargetLinker(
             component
                 .Projects.SelectMany(id => _projectReferences.GetProjectAndReferences(_projectsById[id]))
                 .SelectMany(p => byProject[p.Id]);
-    }
-
-    /// <summary>
-    /// Adds an unresolved endpoint for each proxy whose routes were not read, so that its dependencies are unknown.
-    /// </summary>
-    private static void AddUnknownProxyRoutes(TargetGraph graph)
-    {
-        foreach (var unknown in graph.Declaration.Unknowns)
-        {
-            if (unknown is { UnresolvedCallerId: { } id, At: { } position } && graph.FindComponent(id) is { } component)
-            {
-                graph.AddUnlinkedEndpoint(
-                    new UnlinkedEndpoint(
-                        $"{component.Name}'s configuration",
-                        unknown.Reason,
-                        component.Id,
-                        Candidates: [],
-                        [new Evidence(EvidenceLayer.Manifest, position, component.Name)]
-                    )
-                );
-            }
-        }
     }
 
     /// <summary>
@@ -226,6 +204,7 @@ internal sealed class TargetLinker(
         }
 
         LinkClientsWithoutAddress(graph, linker);
+        UnreadProxies.AddUnknownBackends(graph);
         return CompleteTarget(graph, role, undeployedProjects: []);
     }
 

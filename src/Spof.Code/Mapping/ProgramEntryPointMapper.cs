@@ -89,6 +89,7 @@ internal static class ProgramEntryPointMapper
             OrdinalComparisons = [.. graph.OrdinalComparisons.Select(pair => new OrdinalComparison(pair.Key, pair.Text))],
             ReachedCode = ReachedCodeMapper.Map(graph, results),
             WebServer = new WebServerReader(graph, results).Read(),
+            ReverseProxy = proxy is null ? null : evidencePool.GetEvidence(proxy.Entry.Location),
             OwnEndpoint = ownEndpoints.Select(own => evidencePool.GetEvidence(own.Entry.Location)).MinBy(line => line.At),
             DependenciesOfOwnEndpoints =
             [

@@ -21,9 +21,7 @@ internal sealed class ComposeProxyRouteReader(
     public ProxyRoutes ReadRoutes(ComposeService service, ContainerView container)
     {
         var missingConfigurationUnknowns = ReportMissingConfiguration(service);
-        var gatewayRoutes = service.Build.Declaration is { } build
-            ? _gateways.ReadRoutes(container, build)
-            : _gateways.ReadRoutes(container);
+        var gatewayRoutes = _gateways.ReadRoutes(container, service.Build.Declaration);
         var routeSets = _proxies
             .Read(container, containers)
             .Append(gatewayRoutes ?? ProxyRoutes.None)

@@ -121,6 +121,10 @@ public sealed record CodeProject
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool UsesQuorumQueues { get; init; }
 
+    /// <summary>The call that makes the program a YARP gateway; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Evidence? ReverseProxy { get; init; }
+
     /// <summary>
     /// The first endpoint that a gateway handles itself; null if there is none or the program is not a gateway.
     /// </summary>

@@ -17,6 +17,9 @@ public sealed record ProgramAnalysisResult
     /// <inheritdoc cref="CodeProject.WebServer"/>
     public WebServer? WebServer { get; init; }
 
+    /// <inheritdoc cref="CodeProject.ReverseProxy"/>
+    public Evidence? ReverseProxy { get; init; }
+
     /// <inheritdoc cref="CodeProject.OwnEndpoint"/>
     public Evidence? OwnEndpoint { get; init; }
 

@@ -21,6 +21,10 @@ internal sealed class YarpConfigParser : IProxyConfigParser
         bool HasKey(string key) => text.Contains($"\"{key}\"", StringComparison.Ordinal);
     }
 
+    /// <summary>Returns true if a file may set any part of the routes or clusters that another file declares.</summary>
+    public static bool MayOverride(string text) =>
+        Array.Exists(["Routes", "Clusters"], key => text.Contains($"\"{key}\"", StringComparison.OrdinalIgnoreCase));
+
     public ProxyRoutes Parse(ProxyConfigSource source) => Parse(source, laterFiles: []);
 
     /// <summary>Parses the routes of a file together with the files that add to its settings or replace them.</summary>

@@ -4,14 +4,17 @@ using Spof.Manifests.Scanning;
 namespace Spof.Manifests.Proxies.Yarp;
 
 /// <summary>
-/// Finds the workloads that are YARP gateways. A workload is one if its image is built from a project whose settings contain
-/// routes, or else is named after such a project, ignoring case and punctuation.
+/// Finds the workloads that run a project whose settings contain YARP routes. The project is the one that the command starts,
+/// or else one that the image is built from, or else the one that it is named after, ignoring case and punctuation.
 /// </summary>
 internal sealed class YarpGatewayFinder
 {
     private readonly ManifestScanContext _scanContext;
     private readonly YarpConfigParser? _parser;
     private readonly ILookup<string, string> _foldersByName;
+
+    /// <summary>All project files, or none if the repository has no gateway.</summary>
+    private readonly string[] _projectFiles;
 
     public YarpGatewayFinder(IReadOnlyList<IProxyConfigParser> parsers, ManifestScanContext scanContext)
     {
@@ -26,9 +29,12 @@ internal sealed class YarpGatewayFinder
             )
             .Select(RepositoryPath.GetFolder)
             .ToHashSet(StringComparer.Ordinal);
+        _projectFiles =
+            foldersWithRoutes.Count == 0
+                ? []
+                : [.. scanContext.Files.Paths.Where(path => path.EndsWith("proj", StringComparison.OrdinalIgnoreCase))];
         var projectNames =
-            from path in foldersWithRoutes.Count == 0 ? [] : scanContext.Files.Paths
-            where path.EndsWith("proj", StringComparison.OrdinalIgnoreCase)
+            from path in _projectFiles
             let folder = RepositoryPath.GetFolder(path)
             where foldersWithRoutes.Contains(folder)
             from name in new[] { RepositoryPath.GetFileName(folder), Path.GetFileNameWithoutExtension(path) }
@@ -39,15 +45,28 @@ internal sealed class YarpGatewayFinder
             .ToLookup(n => n.Name, n => n.Folder, StringComparer.Ordinal);
     }
 
-    /// <summary>Returns the routes of a container that only names its image, or null if it is not known to be a gateway.</summary>
-    public ProxyRoutes? ReadRoutes(ContainerView container)
+    /// <summary>Returns the routes of a container, or null if it is not known to be a gateway.</summary>
+    /// <param name="container">The container.</param>
+    /// <param name="build">The build that its manifest declares; null if it only names an image.</param>
+    public ProxyRoutes? ReadRoutes(ContainerView container, BuildDeclaration? build = null)
+    {
+        var started = _projectFiles.Where(path => container.HasCommandWord(Path.GetFileNameWithoutExtension(path) + ".dll"));
+        if (started.ToList() is [var project])
+        {
+            return ReadFolder(container, RepositoryPath.GetFolder(project));
+        }
+
+        return build is null ? ReadImage(container) : ReadBuild(container, build);
+    }
+
+    private ProxyRoutes? ReadImage(ContainerView container)
     {
         if (_foldersByName.Count == 0)
         {
             return null;
         }
 
-        if (_scanContext.ProxyImages.FindBuild(container.Image) is { } build && ReadRoutes(container, build) is { } routes)
+        if (_scanContext.ProxyImages.FindBuild(container.Image) is { } build && ReadBuild(container, build) is { } routes)
         {
             return routes;
         }
@@ -56,7 +75,7 @@ internal sealed class YarpGatewayFinder
     }
 
     /// <summary>Returns the routes of the project that a build puts into a container, or null if it is not a gateway.</summary>
-    public ProxyRoutes? ReadRoutes(ContainerView container, BuildDeclaration build) =>
+    private ProxyRoutes? ReadBuild(ContainerView container, BuildDeclaration build) =>
         build
             .ProjectFiles.Append(build.Dockerfile)
             .Select(RepositoryPath.GetFolder)

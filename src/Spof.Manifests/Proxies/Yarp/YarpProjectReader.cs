@@ -13,7 +13,7 @@ internal static class YarpProjectReader
     /// <param name="scope">The namespace or Compose project of the workload.</param>
     /// <param name="workloadId">The workload that runs the project.</param>
     /// <param name="getVariable">A function that looks up an environment variable of the container.</param>
-    /// <param name="scanContext">The current scan, which records the settings file as an input.</param>
+    /// <param name="scanContext">The current scan, which records the settings files as inputs.</param>
     /// <returns>The routes, or null if the project's settings contain none.</returns>
     public static ProxyRoutes? Read(
         string folder,
@@ -29,15 +29,15 @@ internal static class YarpProjectReader
         [
             .. from name in new[] { "appsettings.json", $"appsettings.{environment}.json" }
             let file = scanContext.Files.Open(RepositoryPath.Join(folder, name))
-            where file is not null && parser.CanParse(file.Path, file.Text)
+            where file is not null && YarpConfigParser.MayOverride(file.Text)
             select new IncludedConfig(file.Path, file.Text, file.Start),
         ];
-        if (files is not [var first, .. var later])
+        if (files is not [var first, .. var later] || !files.Exists(file => parser.CanParse(file.FileName, file.Text)))
         {
             return null;
         }
 
-        scanContext.AddInput(first.FileName, parser.Format);
+        files.ForEach(file => scanContext.AddInput(file.FileName, parser.Format));
         var source = new ProxyConfigSource(first.FileName, first.Text, first.Origin, scope, workloadId)
         {
             GetEnvironmentVariable = getVariable,

@@ -211,6 +211,63 @@ public sealed class GatewayScanTests : IDisposable
         Assert.Equal(isGateway, (await GetGatewayRoutesAsync("tracking")).Contains("down x.acme.io/track"));
     }
 
+    [Theory]
+    [InlineData("acme/all:1", "[dotnet, /app/Gw.dll]", true)]
+    [InlineData("acme/all:1", "[sh, -c, 'exec dotnet Gw.dll']", true)]
+    [InlineData("acme/gw:1", "[dotnet, Renamed.dll]", true)]
+    [InlineData("acme/gw:1", "[dotnet, Mailer.dll]", false)]
+    public async Task The_command_selects_among_the_programs_of_an_image(string image, string command, bool isGateway)
+    {
+        WriteYarpProject("/track");
+        _folder
+            .WithFile("Mailer/Mailer.csproj", """<Project Sdk="Microsoft.NET.Sdk.Worker" />""")
+            .WithFile("k8s/gw.yaml", CreateWorkload("gw", image, 2, 8080, container: $", command: {command}"))
+            .WithFile("k8s/ingress.yaml", Ingress);
+
+        Assert.Equal(isGateway, (await GetGatewayRoutesAsync("tracking")).Contains("down x.acme.io/track"));
+    }
+
+    [Theory]
+    [InlineData(true, true, "requires tracking")]
+    [InlineData(true, false, "gw's backends")]
+    [InlineData(false, true, "Gw's backends")]
+    public async Task A_gateway_has_its_backends_or_unknown_ones(bool isDeployed, bool hasSettings, string expected)
+    {
+        WriteYarpProject("/track");
+        if (!hasSettings)
+        {
+            _folder.WithFile("Gw/appsettings.json", "{}");
+        }
+
+        _folder.WithFile("k8s/gw.yaml", CreateWorkload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
+        var path = isDeployed ? _folder.Root : Path.Join(_folder.Root, "Gw");
+        var (_, text, _) = await ShopFixture.RunAsync("routes", "gw", "--path", path, "--no-cache");
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+        Assert.DoesNotContain("no remote dependencies", text, StringComparison.Ordinal);
+        Assert.Equal(expected.Contains("backends"), text.Contains("backends"));
+    }
+
+    [Theory]
+    [InlineData("""["x.acme.io"]""", """["y.acme.io"]""", "down y.acme.io/track")]
+    [InlineData("""["x.acme.io", "z.acme.io"]""", """["y.acme.io"]""", "down /track")]
+    public async Task The_file_of_the_environment_replaces_the_items_of_a_list_by_index(string hosts, string later, string route)
+    {
+        WriteYarpProject("/unused");
+        _folder
+            .WithFile(
+                "Gw/appsettings.json",
+                $$"""{ "ReverseProxy": { {{Routes.Replace("\"Path\"", $"\"Hosts\": {hosts}, \"Path\"")}}, {{Clusters}} } }"""
+            )
+            .WithFile(
+                "Gw/appsettings.Production.json",
+                $$"""{ "ReverseProxy": { "Routes": { "track": { "Match": { "Hosts": {{later}} } } } } }"""
+            )
+            .WithFile("k8s/gw.yaml", CreateWorkload("gw", "acme/gw:1", 2, 8080, service: "type: LoadBalancer, "));
+
+        Assert.Equal([route], await GetGatewayRoutesAsync("tracking"));
+    }
+
     [Fact]
     public async Task An_Ingress_in_front_of_nginx_reaches_its_locations_and_static_files()
     {
