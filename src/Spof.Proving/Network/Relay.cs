@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 
@@ -6,6 +7,8 @@ namespace Spof.Proving.Network;
 /// <summary>Forwards TCP connections to one server, counts the traffic, and can simulate an outage of that server.</summary>
 internal sealed class Relay : IDisposable
 {
+    private static readonly TimeSpan ReleaseTimeout = TimeSpan.FromSeconds(10);
+
     private readonly Lock _lock = new();
     private readonly HashSet<Socket> _clients = [];
     private readonly Func<EndPoint> _getServer;
@@ -51,7 +54,7 @@ internal sealed class Relay : IDisposable
             Dispose();
 
             // The port stays reserved, so that no outgoing connection takes it during the outage.
-            _listener = Loopback.Bind(EndPoint);
+            _listener = BindAfterRelease();
         }
     }
 
@@ -94,6 +97,24 @@ internal sealed class Relay : IDisposable
 
             _clients.Clear();
             _forwarding.TrySetResult();
+        }
+    }
+
+    // On Unix, a child process that is starting holds a copy of the closed listener until it executes its program.
+    private Socket BindAfterRelease()
+    {
+        var clock = Stopwatch.StartNew();
+        while (true)
+        {
+            try
+            {
+                return Loopback.Bind(EndPoint);
+            }
+            catch (SocketException error)
+                when (error.SocketErrorCode is SocketError.AddressAlreadyInUse && clock.Elapsed < ReleaseTimeout)
+            {
+                Thread.Sleep(1);
+            }
         }
     }
 
