@@ -97,10 +97,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         Assert.Equal((4, "startup"), (code, $"{Assert.Single(result["claims"]!.AsArray())!["subject"]}"));
         Assert.Contains("(200 without the expected text)", $"{result["summary"]}", StringComparison.Ordinal);
         Assert.DoesNotContain("not-a-real-token", result.ToJsonString(), StringComparison.Ordinal);
-        Assert.Equal(
-            ["instances.json", "prove.yml", "requests.http"],
-            Directory.GetFiles(shop[".spof"]).Select(Path.GetFileName).Order()
-        );
+        Assert.Equal(["prove.yml", "requests.http"], Directory.GetFiles(shop[".spof"]).Select(Path.GetFileName).Order());
     }
 
     [Fact]
@@ -270,6 +267,7 @@ public sealed class RunTests(RunTests.Shop shop) : IClassFixture<RunTests.Shop>
         {
             Add(".spof/prove.yml", $"stubs: {{ {Rates}: [{{ request: GET /v1/*, body: '2' }}] }}");
             File.Delete(this[".spof/observed.json"]);
+            File.Delete(this[".spof/instances.json"]);
             File.Delete(this["Shop/obj/port"]);
             return Add(".spof/requests.http", requests);
         }
